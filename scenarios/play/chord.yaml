@@ -28,7 +28,7 @@ play:
       start: { Churn rate: 20/min, Replication factor: 1 }
       move: [RPC timeout, Stabilization period, Replication factor]
       goal: { downloads correct: { at least: 95% } }
-      solution: { Replication factor: 3 }
+      solution: { Replication factor: 3, Stabilization period: 2s }
     Break a healthy ring:
       task: No peer crashes. Make three of four lookups fail anyway. What happens if live peers are suspected?
       start: { Churn rate: 0/min }

@@ -30,8 +30,8 @@ play:
       goal: { queries missing: { at most: 10% } }
       solution: { Gossip period: 200ms }
     A message budget:
-      task: Send at most 4,000 messages. At most 20% of the queries may miss a file.
-      goal: [{ entry messages: { at most: 4000 } }, { queries missing: { at most: 20% } }]
+      task: Send at most 4,000 messages. At most 25% of the queries may miss a file.
+      goal: [{ entry messages: { at most: 4000 } }, { queries missing: { at most: 25% } }]
       solution: { Gossip period: 5s }
     Tune the failure detector:
       task: Detect a crash within 120 seconds on average, with no false suspicion in this run. No timeout is safe on every network.

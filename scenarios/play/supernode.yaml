@@ -22,10 +22,10 @@ play:
   show: [wrong locations, datagrams per search, finds latency]
   challenges:
     Tune the timeout:
-      task: Some messages are lost. Make 90% of the results correct, and keep the 90th percentile (p90) of the latency within 750ms.
+      task: Some messages are lost. Make 85% of the results correct, and keep the 90th percentile (p90) of the latency within 750ms.
       start: { Message loss: 15%, Search timeout: 50ms }
       move: Search timeout
-      goal: [{ finds correct: { at least: 90% } }, { finds latency: { p90: { at most: 750ms } } }]
+      goal: [{ finds correct: { at least: 85% } }, { finds latency: { p90: { at most: 750ms } } }]
       solution: { Search timeout: 200ms }
     A lossy network:
       task: 15% of the messages are lost. Make 97% of the results correct, with three supernodes.

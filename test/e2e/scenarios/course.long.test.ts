@@ -6,8 +6,9 @@ import { runAttemptToEnd } from '../../../sim/lesson/exercise-runs.ts';
 import type { SettingValues } from '../../../sim/lesson/progress.ts';
 import { presentQuestion } from '../../../sim/lesson/question.ts';
 import { Replay } from '../../../sim/recording/replay.ts';
-import { eachNth } from '../../support/long.ts';
+import { eachNth, isFull } from '../../support/long.ts';
 import { COURSE, lessonNamed, REPAIRS, recordingNamed } from '../../support/sim/course.ts';
+import { delayEvents } from '../../support/sim/play.ts';
 import { planOfRecording } from '../../support/sim/recordings.ts';
 
 const lessons = COURSE.map(lessonNamed);
@@ -62,4 +63,15 @@ describe.each(eachNth(4, COURSE))('%s', (name) => {
     expect([{}, ...wrong].filter(passes)).toEqual([]);
     expect(right.filter(passes)).toEqual(right);
   }, 120_000);
+
+  test.runIf(isFull && /^faults:|join:/m.test(exercise.scenario)).each([700, 2_500])(
+    'its right repairs pass if all faults and steps come %d ms later',
+    (ms) => {
+      const shifted = { ...exercise, scenario: delayEvents(exercise.scenario, ms) };
+      const fails = (change: SettingValues) =>
+        !hasPassed(runAttemptToEnd(shifted, { ...initialValues(exercise), ...change }, plan.system));
+      expect(REPAIRS[details.number ?? 0].right.filter(fails)).toEqual([]);
+    },
+    120_000,
+  );
 });

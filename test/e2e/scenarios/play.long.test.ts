@@ -3,8 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
-import { eachNth } from '../../support/long.ts';
-import { loaded, tried } from '../../support/sim/play.ts';
+import { eachNth, isFull } from '../../support/long.ts';
+import { delayEvents, loaded, tried } from '../../support/sim/play.ts';
 
 describe.each(eachNth(3, [...systems.keys()]))('%s', (name) => {
   const text = readFileSync(`scenarios/play/${name}.yaml`, 'utf8');
@@ -31,6 +31,15 @@ describe.each(eachNth(3, [...systems.keys()]))('%s', (name) => {
     expect(hasPassed).toBe(true);
     expect(shown.filter(({ value }) => value === null)).toEqual([]);
   });
+
+  it.each(eachNth(3, challenges))(
+    '$title is solved with later faults too',
+    ({ start, goal, solution }) => {
+      const fails = (ms: number) => !tried(delayEvents(text, ms), [...start, ...solution, goal]).hasPassed;
+      expect((isFull ? [1_700, 3_300, 12_500] : [1_700]).filter(fails)).toEqual([]);
+    },
+    120_000,
+  );
 });
 
 it('only the longest interval with few failed operations solves "Fewer health checks"', () => {

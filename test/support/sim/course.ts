@@ -26,7 +26,7 @@ export const REPAIRS: Readonly<Record<number, { right: readonly SettingValues[];
   4: { right: [on('answersEchoId')], wrong: [on('retriesQueries'), on('reregisters')] },
   5: { right: [on('rehomes')], wrong: [on('pingsPeers'), on('asksAtOnce')] },
   6: {
-    right: [...each('config.healthEvery', '5s'), on('goesBackToAgent')],
+    right: [...each('config.healthEvery', '2s'), on('goesBackToAgent')],
     wrong: each('config.healthEvery', '10s', '20s'),
   },
   7: { right: [on('idempotencyKeys')], wrong: each('config.clientTimeout', '5s', '10s', '15s') },

@@ -1,3 +1,4 @@
+import { parse, stringify } from 'yaml';
 import { systems } from '../../../protocols/registry.ts';
 import { type PreviewResult, runPreview } from '../../../session/lesson/preview.ts';
 import type { Injection } from '../../../session/playback/timeline.ts';
@@ -18,4 +19,14 @@ export function tried(
   const { plan, play } = loaded(text, overrides);
   const steps = runPreview(plan, injections, play.show);
   for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
+}
+
+/** The scenario with later faults, churn and steps, which then meet the periodic timers at another point. */
+export function delayEvents(text: string, ms: number): string {
+  const scenario = parse(text);
+  for (const entry of ['faults', 'churn', 'script'].flatMap((key) => scenario[key] ?? [])) {
+    const key = 'at' in entry ? 'at' : 'from';
+    entry[key] = `${entry[key] ?? ''}${ms}ms`;
+  }
+  return stringify(scenario);
 }
