@@ -37,5 +37,5 @@ export function isSameJudgement(one: OperationRecord, other: OperationRecord): b
 
 /** The first line of a violation's message, without the times that a re-run may shift. */
 export function withoutTimes(message: string): string {
-  return message.split('\n')[0].replace(/\d[\d.]*(?:us|ms|s|m|h)(?![a-z])/g, '#');
+  return message.split('\n')[0].replace(/\d[\d.]{0,20}(?:us|ms|s|m|h)(?![a-z])/g, '#');
 }

@@ -113,3 +113,9 @@ test('an exception is known by its message and by the one place that threw it', 
     `no exception: greeter threw on timer: greeter has # ends at ${stack[0]}`,
   ]);
 });
+
+test('a long message without spaces has a kind too', () => {
+  // In quadratic time, this would take longer than a test may.
+  const json = JSON.stringify(Array.from({ length: 30_000 }, (_, id) => ({ successor: id })));
+  expect(normalizeMessage(`n1, n2 have ${json}`, names)).toBe(`peer have ${json.replace(/\d+/g, '#')}`);
+});
