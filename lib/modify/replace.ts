@@ -1,5 +1,4 @@
 /** Calls a user's function in place of the system's own, and checks the call. */
-import { isCorrected, type Versioned } from '../../sim/contract/corrections.ts';
 import type { Change, ModifiedContext } from '../../sim/contract/modification.ts';
 import type { BuiltIn } from './built-in.ts';
 
@@ -28,9 +27,7 @@ export function replace(
       if (given.length < args.length)
         throw new TypeError(`${change.name}: the original takes ${args.length} arguments, found ${given.length}`);
       if (returnsState) recordNewFields(given[0]);
-      const last = args.length - 1;
-      const isCopy = given[last] !== ctx && isCorrected(ctx.config as Versioned, 'copiedContextsHaveEffects');
-      return original(...given.slice(0, last), isCopy ? completeCopy(given[last] as object, ctx) : given[last]);
+      return original(...given.slice(0, args.length));
     };
     const result = ctx.config.callChange(change, [...args, checked]);
     if (typeof result !== 'object' || result instanceof Promise)
@@ -38,15 +35,4 @@ export function replace(
     if (returnsState) recordNewFields(result);
     return result;
   };
-}
-
-/** A copy such as `{ ...ctx, config }` lacks the methods of the context, which must record effects in the real one. */
-function completeCopy(copy: object, ctx: object): object {
-  return new Proxy(copy, {
-    get(_, key) {
-      const real = Reflect.get(ctx, key);
-      const value = Reflect.get(copy, key) ?? real;
-      return value === real && typeof real === 'function' ? real.bind(ctx) : value;
-    },
-  });
 }

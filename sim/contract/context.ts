@@ -86,6 +86,19 @@ export class EffectList<P extends ProtocolTypes> implements Effects<P> {
   }
 }
 
+const METHODS = [
+  ...(['send', 'multicast', 'joinGroup', 'leaveGroup', 'request', 'reply'] as const),
+  ...(['setTimer', 'cancelTimer', 'save', 'complete', 'exit', 'note'] as const),
+];
+
+/**
+ * Makes the methods of a context its own, and binds them. Otherwise `{ ...ctx, config }` would lack
+ * them, and `Object.create(ctx)` would count its effects in the copy, where nobody reads them.
+ */
+export function bindEffects<P extends ProtocolTypes>(ctx: Effects<P>): void {
+  for (const name of METHODS) ctx[name] = ctx[name].bind(ctx) as never;
+}
+
 /** A context for one step. */
 class StepContext<P extends ProtocolTypes> extends EffectList<P> implements Context<P> {
   readonly self: Address;
@@ -101,6 +114,7 @@ class StepContext<P extends ProtocolTypes> extends EffectList<P> implements Cont
     this.config = config;
     this.random = random;
     this.hosting = hosting;
+    bindEffects(this);
   }
 }
 
