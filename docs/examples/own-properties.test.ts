@@ -10,12 +10,14 @@ fuzz('neighbours agree, and lookups are short', chord, {
   faults: ['crash', 'join'],
   operations: { lookup: '1/s' },
   always: {
+    // About results.
     'at most 6 hops': (world) => {
       const hops = world.ended().map(({ outcome }) => (outcome?.kind === 'found' ? outcome.route.hops : 0));
       return Math.max(...hops) <= 6 ? null : `a lookup took ${Math.max(...hops)} hops`;
     },
   },
   eventually: {
+    // About states.
     'each successor points back': (world) =>
       eachLive(world, ({ state: { me, successors } }) => {
         if (successors.length === 0) return 'has not joined';
@@ -37,6 +39,20 @@ fuzz('gateways find their restarted replicas', news, {
       eachLive(world, ({ state }) =>
         state.role === 'gateway' && state.replicas.length !== 2 ? `knows ${state.replicas.length} replicas` : null,
       ),
+  },
+  runs: 5,
+});
+
+// About messages, with an assertion in place of a returned text.
+fuzz('a peer gossips only with others', gossip, {
+  nodes: [2, 5],
+  duration: '20s',
+  config: { strategy: 'push-pull', t1: '2s', t2: '1s' },
+  faults: ['restart'],
+  always: {
+    'no message to oneself': (world) => {
+      for (const { from, to, message } of world.inFlight()) expect(to, `receiver of ${message.kind}`).not.toBe(from);
+    },
   },
   runs: 5,
 });

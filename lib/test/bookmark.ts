@@ -1,12 +1,23 @@
+/** Only a test can check its own property. So the UIs get a recording that opens at a bookmark with the violation. */
+import packageJson from '../../package.json' with { type: 'json' };
+import type { Source } from '../../platform/load/load.ts';
+import type { LoadedRecording } from '../../platform/load/recording.ts';
 import { Simulation } from '../../sim/engine/simulation.ts';
-import { BY_TIME, type Cue } from '../../sim/recording/recorder.ts';
+import { BY_TIME, type Cue, recordRun } from '../../sim/recording/recorder.ts';
 import type { Plan } from '../../sim/scenario/plan.ts';
 import type { Minimized } from '../../sim/tools/shrink/minimize.ts';
 
-/** The violation and its causes, for a UI that cannot check the property. */
+/** With the fingerprint of the whole run, as the tested system plays it. */
+export type Bookmark = Cue & { readonly fingerprint: string };
+
+/** A longer message would leave no room for the picture. The test prints all of it. */
+const MAX_MESSAGE_CHARACTERS = 200;
+
 export function bookmarkViolation(plan: Plan, { failure, conditions }: Minimized): Cue {
   const { property, message, text, kind, event, us } = failure;
-  const note = [`${message.split('\n')[0]}. Expected: ${text}.`, ...conditions].join('\n\n');
+  const [line] = message.split('\n');
+  const shown = line.length > MAX_MESSAGE_CHARACTERS ? `${line.slice(0, MAX_MESSAGE_CHARACTERS)}…` : line;
+  const note = `${shown.replace(/\.$/, '')}. Expected: ${text}.\n${conditions.join(' ')}`;
   const remark = { title: `Violated: ${property}`, note };
   return kind === 'safety' ? { event, us, remark } : { event: BY_TIME, us: lastFalseUs(plan, property), remark };
 }
@@ -17,4 +28,17 @@ function lastFalseUs(plan: Plan, property: string): number {
   run.run();
   const monitor = run.watches.find(({ name }) => name === property);
   return monitor?.holds ? monitor.sinceUs - 1 : run.nowUs;
+}
+
+/**
+ * The recording is a lecture, because a lesson has no timeline on which to step back.
+ * @throws Error if the source has loaded another system with the name of the tested one.
+ */
+export function recordWithBookmark(source: Source, bookmark: Bookmark): LoadedRecording {
+  const { file, plan, portable, code } = source;
+  const origin = { engine: packageJson.version, scenario: portable, seed: plan.seed, overrides: [] };
+  const run = recordRun(plan, origin, [bookmark], { event: BY_TIME, us: plan.durationUs }, 'complete');
+  if (run.ended.fingerprint !== bookmark.fingerprint) throw new Error('this is not the run that has failed');
+  const lecture = { startUs: run.moments[0].us, earlier: [], later: [] };
+  return { file, recording: { ...run, lecture }, plan, scenario: source, code };
 }

@@ -5,33 +5,40 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { System } from '../../sim/protocol.ts';
 import { asRawMap, entriesOf, type RawMap, readDuration, readMeanUs, withKey } from '../../sim/scenario/syntax/raw.ts';
-import { latencyOf } from '../../sim/tools/hunt/variation/network.ts';
+import { fixedNetwork, latencyOf } from '../../sim/tools/hunt/variation/network.ts';
 import type { HuntBase } from '../../sim/tools/hunt/variation/swarm.ts';
+import type { FailingScenario } from '../../sim/tools/shrink/candidate.ts';
 import { listNames } from '../../sim/tools/shrink/members.ts';
 
-/** @param drawn the run that has failed. @returns whether a smaller scenario is still in the domain. */
-export function domainOf(
-  { scenario: written, settings }: HuntBase,
-  drawn: RawMap,
-  systems: ReadonlyMap<string, System>,
-) {
-  const minSize = listNames(withKey(drawn, 'nodes', settings.nodes?.[0]), systems).length;
-  const minLatencyUs = Math.min(settings.latency?.[0] ?? 0, meanLatencyUs(drawn));
+/** @returns a function that says whether a smaller version of the failing scenario is still in the domain. */
+export function createDomainFilter(base: HuntBase, failing: FailingScenario, systems: ReadonlyMap<string, System>) {
+  const { scenario: drawn } = failing;
+  const { nodes, latency } = base.settings;
+  const sizeOf = (scenario: RawMap) => listNames(scenario, systems).length;
+  const [minSize, maxSize] = [0, 1].map((end) => sizeOf(withKey(drawn, 'nodes', nodes?.[end])));
+  const allowsSize = (size: number) => minSize <= size && size <= maxSize;
+  const minLatencyUs = Math.min(latency?.[0] ?? 0, meanLatencyUs(drawn));
   // The shrinker may list the members in the settings, in place of `nodes`.
   const [members = ''] = Object.keys(systems.get(String(drawn.system))?.membership.written?.config([]) ?? {});
-  const fixedParts = ({ config, participants, processing }: RawMap) => [
-    withKey(asRawMap(config), members, undefined),
+  const fixedParts = ({ config, participants, processing, network }: RawMap) => [
+    members in asRawMap(drawn.config) ? config : withKey(asRawMap(config), members, undefined),
     participants,
     processing,
+    Object.keys(fixedNetwork(base)).map((key) => asRawMap(network)[key]),
   ];
-  const keepsEntry = (smaller: RawMap, entry: RawMap) =>
-    (readDuration(entry.at) ?? 0) >= (readDuration(smaller.duration) ?? 0) ||
-    countEntry(smaller, entry) >= countEntry(drawn, entry);
   return (smaller: RawMap): boolean =>
     isDeepStrictEqual(fixedParts(smaller), fixedParts(drawn)) &&
     meanLatencyUs(smaller) >= minLatencyUs &&
-    entriesOf(written, 'script').every((entry) => keepsEntry(smaller, entry)) &&
-    listNames(smaller, systems).length >= minSize;
+    keepsScript(smaller, failing) &&
+    allowsSize(sizeOf(smaller));
+}
+
+/** An entry after the end of a shorter run cannot undo a safety violation, but a liveness property may need it. */
+function keepsScript(smaller: RawMap, { scenario: drawn, failure }: FailingScenario): boolean {
+  const endUs = failure.kind === 'safety' ? (readDuration(smaller.duration) ?? 0) : Infinity;
+  return entriesOf(drawn, 'script').every(
+    (entry) => (readDuration(entry.at) ?? 0) >= endUs || countEntry(smaller, entry) >= countEntry(drawn, entry),
+  );
 }
 
 const meanLatencyUs = ({ network }: RawMap) => readMeanUs(latencyOf(asRawMap(network)));

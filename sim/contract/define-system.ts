@@ -1,10 +1,11 @@
 import { z } from 'zod';
+import { isCorrected } from './corrections.ts';
 import type { Machine } from './machine.ts';
 import type { MetricDefinition, PerNodeMetric, PerRequestMetric, RunSummary } from './metrics.ts';
 import { acceptAll } from './no-judge.ts';
 import type { ProtocolTypes } from './protocol-types.ts';
 import type { Judge, Membership, OperationSpec, Property, Role, System } from './system.ts';
-import type { CheckResult, Violation } from './violation.ts';
+import { type CheckResult, isVoid, type Violation } from './violation.ts';
 import type { ProcessView, World } from './world.ts';
 
 type Optional<T, Key extends keyof T> = Omit<T, Key> & Partial<Pick<T, Key>>;
@@ -168,15 +169,17 @@ export function memoize<Input extends object, Result>(compute: (input: Input) =>
 /** Checks each live process for a property: the first one with a problem violates it. */
 export function eachLive<P extends ProtocolTypes>(
   world: World<P>,
-  problemOf: (process: ProcessView<P>) => string | null,
+  // biome-ignore lint/suspicious/noConfusingVoidType: a function with only assertions returns void
+  problemOf: (process: ProcessView<P>) => string | null | void,
 ): Violation | null {
   for (let address = 0; address < world.size; address++) {
     if (!world.alive(address)) continue;
     const process = world.process(address);
     const problem = problemOf(process);
-    if (problem === null) continue;
-    const isMistake = problem === undefined || typeof problem === 'boolean';
-    const text = isMistake ? `gives ${problem}, but eachLive expects null, or a text that says what is wrong` : problem;
+    if (problem === null || (isVoid(problem) && isCorrected(world, 'assertionsAreViolations'))) continue;
+    // A boolean is ambiguous: true may mean "has a problem", or "holds".
+    const isBoolean = typeof problem === 'boolean';
+    const text = isBoolean ? `gives ${problem}, but eachLive expects null, or a text that says what is wrong` : problem;
     return { message: `${process.name} ${text}`, processes: [address] };
   }
   return null;

@@ -48,6 +48,11 @@ export function checkPropertyFully<P extends ProtocolTypes>(
   return toViolation(property.checkFully(world, judgeState));
 }
 
+/** Whether a function has returned nothing. `() => expect(a).toBe(b)` returns the object of Chai's passed assertion. */
+export function isVoid(result: unknown): boolean {
+  return result === undefined || (typeof result === 'object' && result !== null && '__flags' in result);
+}
+
 function toViolation(finding: CheckResult): Violation | null {
   if (finding === null || finding === undefined || finding === true) return null;
   if (finding === false) return { message: 'it does not hold', processes: [] };

@@ -9,6 +9,7 @@ import type { Symptom } from '../../contract/advice.ts';
 import { propertiesOf } from '../../contract/progress.ts';
 import type { ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { Property } from '../../contract/system.ts';
+import { checkProperty } from '../../contract/violation.ts';
 import type { OperationRecord, ProcessView, World } from '../../contract/world.ts';
 import type { Simulation } from '../../engine/simulation.ts';
 import { didYouMean } from '../../scenario/errors/problem.ts';
@@ -35,17 +36,23 @@ function neverFalse({ watches }: Simulation): readonly string[] {
     .map(({ name }) => name);
 }
 
-/** Calls a check once more, and notes what it reads. The result is false if it throws. */
-export function traceReads(property: Property<ProtocolTypes>, simulation: Simulation, operations = MAX_OPERATIONS) {
+/**
+ * Calls a check once more, and notes what it reads.
+ * @param operations how many it sees. @param changes replace members of the world.
+ */
+export function traceReads(
+  property: Property<ProtocolTypes>,
+  simulation: Simulation,
+  operations = MAX_OPERATIONS,
+  changes: Partial<World> = {},
+) {
   const reads = new Reads();
+  const world = reads.watch('world', { ...watchWorld(simulation, reads, operations), ...changes });
   try {
-    return {
-      reads,
-      result: property.check(watchWorld(simulation, reads, operations), reads.watch('judgeState', simulation.judged)),
-    };
+    return { reads, holds: checkProperty(property, world, reads.watch('judgeState', simulation.judged)) === null };
   } catch {
     // The run has reported the errors of real checks. This one sees only some operations.
-    return { reads, result: false };
+    return { reads, holds: false };
   }
 }
 
@@ -64,7 +71,7 @@ function listMissingFields(property: Property<ProtocolTypes>, simulation: Simula
     const known = [
       ...new Set((holders[owner] ?? [holder]).flatMap((each) => (isRecord(each) ? Object.keys(each) : []))),
     ];
-    if (known.includes(field)) return [];
+    if (known.includes(field) || reads.paths.has(`${owner}.${field}`)) return [];
     const hint = didYouMean(field, known);
     return `${owner}.${field}, which does not exist at the end of the run${hint === null ? '.' : `; ${hint}`}`;
   });
@@ -87,7 +94,7 @@ function watchWorld({ world, plan }: Simulation, reads: Reads, operations: numbe
       return reads.watch('record', { ...record, operation, outcome: watchOutcome(record.outcome) });
     });
   const { nowUs, seed, size } = world;
-  return reads.watch<World>('world', {
+  return {
     nowUs,
     seed,
     size,
@@ -95,6 +102,7 @@ function watchWorld({ world, plan }: Simulation, reads: Reads, operations: numbe
     process: (address) => watchProcess(world.process(address)),
     named: (name) => {
       const process = world.named(name);
+      if (process === undefined) reads.paths.add('unknown name');
       return process && watchProcess(process);
     },
     alive: (address) => world.alive(address),
@@ -103,11 +111,12 @@ function watchWorld({ world, plan }: Simulation, reads: Reads, operations: numbe
     pending: () => watchRecords(world.pending()),
     ended: () => watchRecords(world.ended()),
     logicalSpan: () => null,
-  });
+    uncorrected: plan.uncorrected ?? [],
+  };
 }
 
 class Reads {
-  /** The fields that exist, such as `state.term`. */
+  /** The fields that exist, such as `state.term`; also `unknown name` if `world.named` has found no process. */
   readonly paths = new Set<string>();
   readonly missing = new Map<string, { readonly owner: string; readonly field: string; readonly holder: object }>();
 

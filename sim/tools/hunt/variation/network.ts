@@ -28,6 +28,12 @@ export function keptLatency(scenario: RawMap): unknown {
   return isDistribution(latency) && !hasOldDraws(scenario) ? latency : undefined;
 }
 
+/** The written keys of `network` that no setting of the hunt varies. The calm phase moves with the faults. */
+export function fixedNetwork({ scenario, settings }: { scenario: RawMap; settings: HuntSettings }): RawMap {
+  const varied = ['calm', ...(['latency', 'loss', 'duplicate'] as const).filter((key) => settings[key] !== undefined)];
+  return Object.fromEntries(Object.entries(asRawMap(scenario.network)).filter(([key]) => !varied.includes(key)));
+}
+
 export function drawNetwork(scenario: RawMap, settings: HuntSettings, random: Random): RawMap {
   const network = asRawMap(scenario.network);
   const range = latencyRange(scenario, settings);

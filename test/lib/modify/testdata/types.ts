@@ -1,6 +1,6 @@
 /** What must compile against the package, and what must not. This file never runs. */
 import { type ChangesOf, modify } from 'peerscope';
-import { type MessageTable, z } from 'peerscope/protocol';
+import { eachLive, type MessageTable, z } from 'peerscope/protocol';
 import { chord, gossip, news } from 'peerscope/systems';
 import { fuzz, simulate } from 'peerscope/test';
 
@@ -109,3 +109,10 @@ modify(gossip, {
 modify(gossip, { name, operations: { peer: { publish: (state, { operation }) => (operation.file ? state : state) } } });
 // @ts-expect-error: the timer of another system
 modify(gossip, { name, builtInTimers: { peer: { stabilize: (state) => state } } });
+
+// A property may consist of assertions.
+declare function check(condition: boolean): void;
+fuzz('assertions', chord, {
+  always: (world) => check(world.size > 0),
+  eventually: ['progress', { joined: (world) => eachLive(world, ({ state }) => check(state.successors.length > 0)) }],
+});
