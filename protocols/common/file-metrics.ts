@@ -48,7 +48,8 @@ export function fileMetrics<P extends ProtocolTypes, J>(search: FileSearch<P, J>
 /** For `dependsOn`: with more copies, more searches end in the local index. */
 export function copiesPerFile<Run>(listCopies: (run: Run) => readonly unknown[]) {
   const count = (copies: readonly unknown[]) => copies.length / Math.max(1, new Set(copies).size);
-  return { name: 'copies per file', setBy: /files|catalogue|^faults/i, read: (run: Run) => count(listCopies(run)) };
+  const setBy = ['files', 'filesPerNode', 'filesPerPeer', 'numFiles', 'catalogue', 'faults'];
+  return { name: 'copies per file', setBy, read: (run: Run) => count(listCopies(run)) };
 }
 
 /** `request latency` alone, for a system whose clients read something other than files. */

@@ -4,6 +4,7 @@
  * happened during the lookup, however long the run is.
  */
 
+import { groupBy } from '../../../sim/protocol.ts';
 import { between, countBelow, successorIndex } from '../identifiers.ts';
 import type { Peer } from '../state.ts';
 
@@ -11,6 +12,8 @@ export interface MembershipChange {
   readonly peer: Peer;
   /** True: it became a member. False: it ceased to be one. */
   readonly joined: boolean;
+  /** @internal True if it has stopped without handing over its successors. */
+  readonly crashed?: boolean;
   readonly atUs: number;
   readonly before: MembershipChange | null;
 }
@@ -35,12 +38,12 @@ export function withMember(timeline: MembershipTimeline, peer: Peer, atUs = 0): 
   };
 }
 
-export function withoutMember(timeline: MembershipTimeline, peer: Peer, atUs = 0): MembershipTimeline {
+export function withoutMember(timeline: MembershipTimeline, peer: Peer, atUs = 0, crashed = false): MembershipTimeline {
   if (!isListed(timeline, peer)) return timeline;
   const { members, changes } = timeline;
   return {
     members: members.toSpliced(countBelow(members, peer.id), 1),
-    changes: { peer, joined: false, atUs, before: changes },
+    changes: { peer, joined: false, ...(crashed && { crashed }), atUs, before: changes },
   };
 }
 
@@ -61,6 +64,25 @@ export function wasSuccessor(now: MembershipTimeline, since: MembershipTimeline,
     else if (isFrom(key, id, peer.id)) nearer += change.joined ? -1 : 1;
   }
   return true;
+}
+
+/** Whether a member has survived an instant in which its next `count` successors all crashed. */
+export function hasLostSuccessors({ members, changes }: MembershipTimeline, count: number): boolean {
+  const ring = [...members];
+  /** The peers that crashed at the time of `change`. They are not in `ring` yet. */
+  let victims: Peer[] = [];
+  const restore = (peer: Peer) => ring.splice(countBelow(ring, peer.id), 0, peer);
+  for (let change = changes; change !== null; change = change.before) {
+    if (change.crashed) victims.push(change.peer);
+    else if (change.joined) ring.splice(countBelow(ring, change.peer.id), 1);
+    else restore(change.peer);
+    if (change.before?.crashed && change.before.atUs === change.atUs) continue;
+    const gaps = groupBy(victims, ({ id }) => successorIndex(ring, id));
+    if (ring.length > 0 && [...gaps.values()].some((gap) => gap.length >= count)) return true;
+    victims.forEach(restore);
+    victims = [];
+  }
+  return false;
 }
 
 /** How many members lie in [key, id). */

@@ -1,37 +1,85 @@
 /** What a run stores beside its metrics, so that `confounders.ts` can tell what else a factor has changed. */
-import { sumOf } from '../../base/collections.ts';
+import { groupBy, sumOf } from '../../base/collections.ts';
 import { allProcesses } from '../../contract/helpers.ts';
-import { listSettlingMetrics } from '../../contract/metric-table.ts';
+import { findLatency, listMetrics, listSettlingMetrics } from '../../contract/metric-table.ts';
+import type { Kinded } from '../../contract/protocol-types.ts';
+import type { UsedFallback } from '../../contract/system.ts';
 import { findSettlingStart } from '../../engine/measure/settling.ts';
 import type { Simulation } from '../../engine/simulation.ts';
+import { summarizeDistribution } from '../../report/metrics/distribution.ts';
 import { activeEndUs } from '../../scenario/cool-down.ts';
-import { isInWindow, measuredTime } from '../../scenario/measured.ts';
+import { asksForMetric, isInWindow, measuredTime } from '../../scenario/measured.ts';
+import type { Statistic } from '../../scenario/plan.ts';
 import { mayLimitBandwidth } from '../../scenario/plan-of.ts';
 
-export type RunConditions = ReturnType<typeof readConditions>;
+export interface RunConditions {
+  /** The number of processes at the start. */
+  readonly initial: number;
+  /** The mean number of live processes in the measured time, without the cool-down. */
+  readonly live: number | undefined;
+  /** The operations that began, the packets that TCP sent again, and the connections that hosts refused. */
+  readonly operations: number;
+  readonly retransmitted: number;
+  readonly refused: number;
+  /** Whether neither service times nor bandwidths limit the capacity. */
+  readonly isUnlimited: boolean;
+  /** The quantities in `dependsOn` of the system's metrics, by name. */
+  readonly own: Readonly<Record<string, number>>;
+  /** The measured times that begin at an event of churn, at a restart or at the end of a pause. */
+  readonly lateClocks: readonly string[];
+  /** For each latency: its statistics over the requests without a recent fault. Empty in a run without faults. */
+  readonly undisturbed: Readonly<Record<string, Partial<Record<Statistic, number>>>>;
+  readonly fallback: UsedFallback | undefined;
+}
 
-/** @param initial the number of processes at the start. */
-export function readConditions(simulation: Simulation, initial: number) {
+/** Fewer requests say too little about a latency. */
+const MIN_UNDISTURBED = 20;
+
+export function readConditions(simulation: Simulation, initial: number): RunConditions {
   const { plan, series, counters, begun, lastDisturbanceUs } = simulation;
+  const summary = simulation.summary();
   const isMeasured = (us: number) => isInWindow(us, measuredTime(plan)) && us < activeEndUs(plan);
   const live = series.values.get('live processes')?.filter((_, index) => isMeasured(series.timesUs[index])) ?? [];
   const own = new Set(Object.values(plan.system.metrics).flatMap(({ dependsOn }) => dependsOn ?? []));
-  const followsLast = listSettlingMetrics(plan.system).filter(
-    (metric) => findSettlingStart(metric, plan, simulation).startUs === lastDisturbanceUs,
-  );
   return {
     initial,
-    ...(live.length > 0 && { live: sumOf(live, Number) / live.length }),
+    live: live.length === 0 ? undefined : sumOf(live, Number) / live.length,
     operations: begun,
     retransmitted: counters.retransmitted,
-    refused: counters.refused,
+    // Without a fault, a host refuses only until its process has started.
+    refused: lastDisturbanceUs === null ? 0 : counters.refused,
     isUnlimited: plan.processing === undefined && !mayLimitBandwidth(plan),
-    own: Object.fromEntries([...own].map((each) => [each.name, each.read(simulation.summary())])),
-    /** The measured times that begin at an event of churn, at a restart or at the end of a pause. */
-    lateClocks: followsLast.flatMap(({ name, watches }) =>
-      simulation.watches.some((each) => each.name === watches) && endsWithMembership(simulation) ? name : [],
-    ),
+    own: Object.fromEntries([...own].map((each) => [each.name, each.read(summary)])),
+    lateClocks: listLateClocks(simulation),
+    undisturbed: lastDisturbanceUs === null ? {} : measureUndisturbed(simulation),
+    fallback: plan.system.judge.findFallback?.(summary.judged, summary.world),
   };
+}
+
+function measureUndisturbed(simulation: Simulation): RunConditions['undisturbed'] {
+  const { system } = simulation.plan;
+  const byKind = groupBy(simulation.summary().faults.listUndisturbed(), ({ operation }) => (operation as Kinded).kind);
+  const entries = listMetrics(system).flatMap(({ name }) => {
+    const { operations = [], onlyGood = false } = findLatency(system, name) ?? {};
+    const timesUs = operations
+      .flatMap((kind) => byKind.get(kind) ?? [])
+      .filter(({ judgement }) => !onlyGood || system.judge.verdicts[judgement?.verdict ?? '']?.good)
+      .map(({ startUs, endUs }) => Number(endUs) - startUs);
+    const distribution = timesUs.length < MIN_UNDISTURBED ? null : summarizeDistribution(timesUs);
+    if (distribution === null) return [];
+    const { mean, p90, p95, p99, max } = distribution;
+    return [[name, { mean, p90, p95, p99, max }] as const];
+  });
+  return Object.fromEntries(entries);
+}
+
+function listLateClocks(simulation: Simulation): readonly string[] {
+  const { plan, lastDisturbanceUs } = simulation;
+  const timed = listSettlingMetrics(plan.system).filter(
+    (metric) =>
+      asksForMetric(plan, metric.name) && findSettlingStart(metric, plan, simulation).startUs === lastDisturbanceUs,
+  );
+  return timed.length > 0 && endsWithMembership(simulation) ? timed.map(({ name }) => name) : [];
 }
 
 function endsWithMembership({ plan, world, lastDisturbanceUs }: Simulation): boolean {

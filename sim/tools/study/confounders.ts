@@ -1,117 +1,99 @@
-/** Why right numbers may suggest a wrong conclusion: a second variable, a late clock, or a default of the model. */
-import { groupBy, sumOf } from '../../base/collections.ts';
-import { formatNumber } from '../../base/format.ts';
+/**
+ * Why right numbers may suggest a wrong conclusion: a second variable, a fault or a fallback that
+ * hides an effect, a late clock, or a default of the model. Each note rests on the runs' `conditions`.
+ */
+import { counted, formatNumber, formatValue } from '../../base/format.ts';
 import type { Measure } from '../../scenario/language/measures.ts';
+import { toObservation } from './measures.ts';
 import type { CellResult } from './results.ts';
-import type { RunResult } from './run.ts';
 import type { Study } from './study.ts';
+import { findRise, listSweeps, meanOf, NOTABLE_RATIO, type ReadRun, type Sweep, varies } from './sweeps.ts';
 
-/** Numbers differ from this ratio on, and shares from this distance. */
-const [NOTABLE_RATIO, NOTABLE_SHARE] = [1.1, 0.02];
+const MAX_NOTES = 2;
+/** Two shares differ notably from this distance on. */
+const NOTABLE_SHARE = 0.02;
+/** Faults hide an effect if the ratio between two cells is this many times larger without them. */
+const MASKING_RATIO = 1.5;
 
-type Read = (run: RunResult) => number | undefined;
-/** Cells of one scenario that differ in one factor, and the paths that it edits. */
-type Sweep = { readonly factor: number; readonly cells: readonly CellResult[]; readonly paths: readonly string[] };
-/** It needs no mention if the factor has a path that `setBy` matches. */
-type Quantity = { readonly name: string; readonly setBy: RegExp; readonly read: Read };
+export function describeConfounders(study: Study, cells: readonly CellResult[]): readonly string[] {
+  const { measures } = study;
+  const sweeps = listSweeps(study, cells);
+  const inFirstSweep = [describeFallback, describeDifferences, describeMasking].flatMap((describe) =>
+    sweeps.flatMap((sweep) => describe(sweep, measures)).slice(0, 1),
+  );
+  const notes = [...inFirstSweep, ...describeLateClock(cells, measures), ...describeDefaults(sweeps, measures)];
+  return notes.slice(0, MAX_NOTES);
+}
 
-const POPULATION = /^(nodes|participants)|^(faults|script)\b(.*\.(crash|crashHost|leave|join|scale)\b|[.\d]*$)/;
+// A second variable
+
+interface Quantity {
+  readonly name: string;
+  /** Whoever varies one of these keys expects the quantity to change. */
+  readonly setBy: readonly string[];
+  readonly read: ReadRun;
+}
+
+const POPULATION = ['nodes', 'participants', 'crash', 'crashHost', 'leave', 'join', 'scale'];
 const LIVE: Quantity = { name: 'mean live processes', setBy: POPULATION, read: (run) => run.conditions?.live };
 
-/** Applies if a `path` raises the `stress` at no cost in that `unit`, or if a path that it `mutes` has no effect. */
-type Assumption = { path: RegExp; mutes?: RegExp; unit: 'us' | 'ratio'; stress: Read; text: string };
-
-const ASSUMPTIONS: readonly Assumption[] = [
-  {
-    path: /^workload\b.*\.(rate|every|clients|think)\b/,
-    mutes: /files?\.?size$/i,
-    unit: 'us',
-    stress: ({ conditions }) => (conditions?.isUnlimited ? conditions.operations : undefined),
-    text: "Processes and links have unlimited capacity here, so load causes no delay, except in a protocol's own queues. To limit them, set `processing.time` and `network.bandwidth`.",
-  },
-  {
-    path: /\.loss$/,
-    unit: 'ratio',
-    stress: ({ conditions }) => conditions?.retransmitted,
-    text: 'TCP retransmits the lost packets of a request until it times out, which hides loss. To turn that off, set `network.requests.transport: udp`.',
-  },
-  {
-    path: /^churn\b|\.crash\b/,
-    mutes: /(rpc|client|request|ping|health)Timeout$/,
-    unit: 'us',
-    stress: ({ conditions }) => conditions?.refused,
-    text: 'The host of a crashed process refuses requests at once, so they cost no timeout. For silent crashes, use the fault `crashHost`, or `crashHosts` in `churn`.',
-  },
-];
-
-/** At most two notes. A journal from before 0.17.0 lacks the data for most. */
-export function describeConfounders({ factors, measures }: Study, all: readonly CellResult[]): readonly string[] {
-  const sweeps = factors.flatMap(({ levels }, factor) => {
-    const paths = levels.flatMap(({ edits }) => edits.map(({ path }) => path));
-    const groups = groupBy(all, ({ cell }) => JSON.stringify([cell.scenario, cell.levels.toSpliced(factor, 1)]));
-    return [...groups.values()].flatMap((cells) => (paths.length > 0 && cells[1] ? { factor, cells, paths } : []));
-  });
-  const differs = sweeps.flatMap((sweep) => describeDifferences(sweep, measures)).slice(0, 1);
-  const assumed = ASSUMPTIONS.filter((each) => applies(each, sweeps, measures)).map(({ text }) => text);
-  return [...differs, ...describeLateClock(all, measures), ...assumed].slice(0, 2);
-}
-
-const edits = ({ paths }: Sweep, pattern: RegExp) => paths.some((path) => pattern.test(path));
-
-function meanOf({ runs }: CellResult, read: Read): number {
-  const values = runs.flatMap((run) => read(run) ?? []);
-  return sumOf(values, Number) / values.length;
-}
-
-/** The cells with the least and the most, if they differ notably, and no seed has the opposite order. */
-function findRise({ cells }: Sweep, read: Read): readonly CellResult[] | null {
-  const sorted = cells.filter((cell) => meanOf(cell, read) >= 0).sort((a, b) => meanOf(a, read) - meanOf(b, read));
-  const [low, high] = [sorted[0], sorted.at(-1)];
-  if (high === undefined || meanOf(high, read) <= NOTABLE_RATIO * meanOf(low, read)) return null;
-  const bySeed = new Map(low.runs.map((run) => [run.seed, read(run)]));
-  return high.runs.some((run) => Number(read(run)) < Number(bySeed.get(run.seed))) ? null : [low, high];
-}
-
-function applies({ path, mutes, unit, stress }: Assumption, sweeps: readonly Sweep[], measures: readonly Measure[]) {
-  const isMuted = ({ cells }: Sweep) =>
-    meanOf(cells[0], stress) > 0 && groupBy(cells, ({ runs }) => runs.map((run) => run.fingerprint).join()).size === 1;
-  const muted = sweeps.flatMap((sweep) => (mutes && edits(sweep, mutes) ? isMuted(sweep) : []));
-  const rises = sweeps.map((sweep) => edits(sweep, path) && findRise(sweep, stress)).filter((rise) => !!rise);
-  const free = measures.flatMap(({ metric, name, unit: own }, index) => {
-    if (own !== unit || !(name.includes(' latency') || metric?.shareOf || metric?.countsTrials)) return [];
-    const means = rises.map((cells) => cells.map(({ estimates }) => estimates[index]?.mean ?? Number.NaN));
-    return means.map(([from, to]) => (unit === 'us' ? to < NOTABLE_RATIO * from : Math.abs(to - from) < NOTABLE_SHARE));
-  });
-  return [muted, free].some((results) => results.length > 0 && results.every(Boolean));
-}
-
+/** What a measure depends on. A note names only the first that differs. */
 function listQuantities({ metric }: Measure): readonly Quantity[] {
   const own = metric?.dependsOn;
   if (own !== undefined) return [{ ...own, read: ({ conditions }) => conditions?.own[own.name] }];
   if (metric?.kind !== 'traffic') return [];
-  const nodes: Read = ({ values }) => values[`${metric.name} count`];
+  const nodes: ReadRun = ({ values }) => values[`${metric.name} count`];
   const name = metric.shape === 'number' ? 'operations' : 'operations per node';
-  const read: Read = (run) => run.conditions && run.conditions.operations / (nodes(run) ?? 1);
+  const read: ReadRun = (run) => run.conditions && run.conditions.operations / (nodes(run) ?? 1);
   return [
     { name: 'processes (the divisor of "per node")', setBy: POPULATION, read: nodes },
-    { name, setBy: /^(workload|script|duration)/, read },
+    { name, setBy: ['workload', 'script', 'duration'], read },
   ];
 }
 
 function describeDifferences(sweep: Sweep, measures: readonly Measure[]): readonly string[] {
-  const differs = ({ setBy, read }: Quantity) => !edits(sweep, setBy) && findRise(sweep, read) !== null;
+  const differs = ({ setBy, read }: Quantity) => !varies(sweep, setBy) && findRise(sweep.cells, read) !== null;
   // A factor that changes the initial processes counts some of them, such as the superpeers.
   const isSize = new Set(sweep.cells.flatMap(({ runs }) => runs[0]?.conditions?.initial ?? [])).size > 1;
   const found = [isSize ? [] : [LIVE], ...measures.map(listQuantities)].flatMap((each) => each.find(differs) ?? []);
-  const rise = found.length > 0 && findRise(sweep, found[0].read);
-  if (!rise) return [];
-  const cells = sweep.cells.filter((cell) => rise.includes(cell));
+  if (found.length === 0) return [];
+  const rise = findRise(sweep.cells, found[0].read);
+  const cells = sweep.cells.filter((cell) => rise?.includes(cell));
   const parts = found
-    .filter(({ read }) => findRise({ ...sweep, cells }, read))
+    .filter(({ read }) => findRise(cells, read))
     .map(({ name, read }) => `${name} ${cells.map((cell) => formatNumber(meanOf(cell, read), 2)).join(' → ')}`);
-  const [from, to] = [cells[0].cell.name, cells[1].cell.levels[sweep.factor].label];
-  const where = `${from} and ${cells[0].cell.levels.length > 1 ? cells[1].cell.name : to}`;
+  const [from, to] = cells.map(({ cell }) => cell);
+  const where = `${from.name} and ${to.levels.length > 1 ? to.name : to.levels[sweep.factor].label}`;
   return [`Also differs between ${where}: ${[...new Set(parts)].join('; ')}. This may explain part of the results.`];
+}
+
+// What hides an effect
+
+/** A cell that depends on a fallback looks as robust as one that does not need it. */
+function describeFallback(sweep: Sweep): readonly string[] {
+  const listRescued = ({ runs }: CellResult) => runs.flatMap(({ conditions }) => conditions?.fallback ?? []);
+  const worst = sweep.cells.reduce((a, b) => (listRescued(b).length > listRescued(a).length ? b : a));
+  const rescued = listRescued(worst);
+  if (rescued.length === 0 || !varies(sweep, rescued[0].hides)) return [];
+  return [`In ${rescued.length} of ${counted(worst.runs.length, 'run')} (${worst.cell.name}), ${rescued[0].text}`];
+}
+
+/** The timeouts after a fault take equally long in all cells, and so may determine a latency, above all its tail. */
+function describeMasking({ cells }: Sweep, measures: readonly Measure[]): readonly string[] {
+  return measures.flatMap((measure) => {
+    const { name, query, window } = measure;
+    if (query === undefined || window !== undefined) return [];
+    const undisturbed: ReadRun = ({ conditions }) => conditions?.undisturbed[query.name]?.[query.statistic ?? 'mean'];
+    const measured: ReadRun = (run) => toObservation(run, measure).value ?? undefined;
+    const rise = findRise(cells, undisturbed);
+    if (rise === null) return [];
+    const [fast, slow] = rise.map((cell) => meanOf(cell, measured) / meanOf(cell, undisturbed));
+    if (!(fast > MASKING_RATIO * Math.max(1, slow))) return [];
+    const format = (us: number) => formatValue(Number(us.toPrecision(2)), 'us');
+    const [from, to] = rise.map((each) => `${format(meanOf(each, undisturbed))} (${each.cell.name})`);
+    const evidence = `Without the requests that a fault may have delayed, it rises from ${from} to ${to}.`;
+    return `Faults hide a change of "${name}". ${evidence} To measure that, remove the faults and any churn.`;
+  });
 }
 
 /** A time of 0 has its own warning. */
@@ -119,8 +101,82 @@ function describeLateClock(cells: readonly CellResult[], measures: readonly Meas
   const runs = cells.flatMap((cell) => cell.runs);
   const late = runs.flatMap(({ conditions, values }) => conditions?.lateClocks.filter((key) => values[key] > 0) ?? []);
   const names = measures.flatMap(({ name }) => (late.includes(name) ? `"${name}"` : [])).join(' and ');
+  if (names === '') return [];
   const advice = 'To time a repair, use a crash without restart or churn.';
-  return names
-    ? [`The clock of ${names} starts at the last restart, join, departure or end of a pause. ${advice}`]
-    : [];
+  return [`The clock of ${names} starts at the last restart, join, departure or end of a pause. ${advice}`];
 }
+
+// Defaults of the model
+
+/** A default that absorbs some kind of stress. */
+interface ModelDefault {
+  /** How much stress it has absorbed in a run. */
+  readonly stress: ReadRun;
+  /** The keys that raise the stress. */
+  readonly raisedBy: readonly string[];
+  /** What users expect to suffer from it: a latency, or a share of the results. */
+  readonly unit: 'us' | 'ratio';
+  /** The keys that lose their main effect through this default. */
+  readonly mutes: readonly string[];
+  readonly text: string;
+}
+
+const DEFAULTS: readonly ModelDefault[] = [
+  {
+    stress: ({ conditions }) => (conditions?.isUnlimited ? conditions.operations : undefined),
+    raisedBy: ['workload'],
+    unit: 'us',
+    mutes: ['fileSize', 'size'],
+    text: "Processes and links have unlimited capacity here, so load causes no delay, except in a protocol's own queues. To limit them, set `processing.time` and `network.bandwidth`.",
+  },
+  {
+    stress: ({ conditions }) => conditions?.retransmitted,
+    raisedBy: ['loss', 'bursts'],
+    unit: 'ratio',
+    mutes: [],
+    text: 'TCP retransmits the lost packets of a request until it times out, which hides loss. To turn that off, set `network.requests.transport: udp`.',
+  },
+  {
+    stress: ({ conditions }) => conditions?.refused,
+    raisedBy: ['churn', 'crash'],
+    unit: 'us',
+    mutes: ['rpc', 'client', 'request', 'ping', 'health', 'database', 'gateway'].map((kind) => `${kind}Timeout`),
+    text: 'The host of a crashed process refuses requests at once, so they cost no timeout. For silent crashes, use the fault `crashHost`, or `crashHosts` in `churn`.',
+  },
+];
+
+function describeDefaults(sweeps: readonly Sweep[], measures: readonly Measure[]): readonly string[] {
+  const applies = (each: ModelDefault) => isMuted(each, sweeps, measures) || isStressFree(each, sweeps, measures);
+  return DEFAULTS.filter(applies).map(({ text }) => text);
+}
+
+/** Only the two largest levels count, since a timeout that is too short has other effects. */
+function isMuted({ mutes, stress }: ModelDefault, sweeps: readonly Sweep[], measures: readonly Measure[]): boolean {
+  const isFlat = ({ cells, factor }: Sweep) => {
+    const size = ({ cell }: CellResult) => cell.levels[factor].number ?? 0;
+    const largest = cells.toSorted((a, b) => size(a) - size(b)).slice(-2);
+    const flat = measures.flatMap(({ unit }, index) => (unit === 'us' ? costsNothing(largest, index, unit) : []));
+    return meanOf(largest[1], stress) > 0 && (flat.length === 0 || flat.includes(true));
+  };
+  return holdsForAll(sweeps.filter((sweep) => varies(sweep, mutes)).map(isFlat));
+}
+
+function isStressFree(
+  { raisedBy, stress, unit }: ModelDefault,
+  sweeps: readonly Sweep[],
+  measures: readonly Measure[],
+) {
+  const rises = sweeps.map((sweep) => (varies(sweep, raisedBy) ? findRise(sweep.cells, stress) : null));
+  const isOfRequests = ({ name, metric }: Measure) =>
+    name.includes(' latency') || metric?.shareOf || metric?.countsTrials;
+  const indices = measures.flatMap((measure, index) => (measure.unit === unit && isOfRequests(measure) ? index : []));
+  return holdsForAll(rises.flatMap((cells) => (cells ? indices.map((index) => costsNothing(cells, index, unit)) : [])));
+}
+
+function costsNothing(pair: readonly CellResult[], measure: number, unit: ModelDefault['unit']): boolean {
+  const [from, to] = pair.map(({ estimates }) => estimates[measure]?.mean ?? Number.NaN);
+  return unit === 'us' ? to < NOTABLE_RATIO * from : Math.abs(to - from) < NOTABLE_SHARE;
+}
+
+/** A note needs evidence, so this is false for none. */
+const holdsForAll = (checks: readonly boolean[]) => checks.length > 0 && checks.every(Boolean);

@@ -3,6 +3,7 @@
 import { describe, expect } from 'vitest';
 import { successorIndex } from '../../../../protocols/chord/identifiers.ts';
 import {
+  hasLostSuccessors,
   isListed,
   type MembershipTimeline,
   wasSuccessor,
@@ -87,3 +88,20 @@ test('in every history of three changes among four peers, the judge knows who wa
   }
   expect(mistakes.slice(0, 3)).toEqual([]);
 });
+
+const round = fc.record({ crashes: fc.uniqueArray(fc.nat(15), { maxLength: 8 }), next: change });
+
+test.prop([start, fc.array(round, { maxLength: 4 }), fc.integer({ min: 1, max: 3 })])(
+  'a member has lost its successors if all of them crashed at one instant',
+  (first, rounds, count) => {
+    let [timeline] = play(first, []);
+    let expected = false;
+    for (const [index, { crashes, next }] of rounds.entries()) {
+      const ring = timeline.members.map(({ address }) => (crashes.includes(address) ? 'x' : 'o')).join('');
+      expected ||= (ring + ring).includes(`o${'x'.repeat(count)}`);
+      for (const at of crashes) timeline = withoutMember(timeline, peers[at], 2 * index, true);
+      timeline = (next.joins ? withMember : withoutMember)(timeline, peers[next.at], 2 * index + 1);
+    }
+    expect(hasLostSuccessors(timeline, count)).toBe(expected);
+  },
+);

@@ -11,6 +11,9 @@ const LATENCY = 'lookups latency mean';
 const RATES = { 'workload.lookup.rate': ['10/s', '30/s'] };
 const LOSS = { 'network.loss': ['0%', '5%'] };
 const TIMEOUTS = { 'config.rpcTimeout': ['2s', '4s'] };
+const SUCCESSORS = { 'config.successors': [1, 4] };
+const NO_FALLBACK = { 'traits.fallsBackOnFingers': false, 'traits.rejoinsWhenIsolated': false };
+const LATENCIES = { 'network.latency': ['5ms', '20ms'] };
 const fault = (keys: object) => ({ faults: [{ at: '2s', ...keys }] });
 
 test.each([
@@ -26,6 +29,23 @@ test.each([
   ['loss over UDP', LOSS, { 'network.requests.transport': 'udp' }, 'lookups correct', []],
   ['timeouts', TIMEOUTS, fault({ crash: 'n1' }), LATENCY, [/refuses requests at once/]],
   ['timeouts without a crash', TIMEOUTS, {}, LATENCY, []],
+  ['short timeouts too', { 'config.rpcTimeout': ['4s', '2s', '30ms'] }, fault({ crash: 'n1' }), LATENCY, [/refuses/]],
+  ['timeouts with a silent crash', TIMEOUTS, fault({ crashHost: 'n1' }), LATENCY, []],
+  ['load in another spelling', { workload: [{ lookup: '10/s' }, { lookup: '30/s' }] }, {}, LATENCY, [/unlimited/]],
+  ['files in a whole map', { config: [1, 2].map((perPeer) => ({ files: { perPeer } })) }, {}, 'keys per host max', []],
+  [
+    'a map with equal files',
+    { config: [1, 2].map((virtualNodes) => ({ virtualNodes, files: { perPeer: 2 } })) },
+    {},
+    'keys per host max',
+    [/stored keys/],
+  ],
+  ['successors', SUCCESSORS, fault({ crash: 'any 2' }), LATENCY, [/successors 1\).*falls back/]],
+  ['successors that suffice', { 'config.successors': [3, 4] }, fault({ crash: 'any 2' }), LATENCY, []],
+  ['successors that leave', SUCCESSORS, fault({ leave: 'n1' }), LATENCY, []],
+  ['successors alone', SUCCESSORS, { ...fault({ crash: 'any 2' }), ...NO_FALLBACK }, 'lookups correct', []],
+  ['a tail of timeouts', LATENCIES, fault({ crashHost: 'any 2' }), 'lookups latency p99', [/Faults hide.*5ms.*20ms/]],
+  ['a tail without timeouts', LATENCIES, fault({ crash: 'n1' }), 'lookups latency p99', []],
   ['a restart', {}, fault({ crash: { nodes: 'n1', restart: 'after 3s' } }), 'time until ideal ring', [/last restart/]],
   ['a repair', {}, fault({ crash: 'n1' }), 'time until ideal ring', []],
 ])('a study of %s names only what its table hides', (_, vary, set, measure, notes) => {
