@@ -1,98 +1,112 @@
 /** The verdicts of a study: a setting changes a measure, its effect is negligible, or the runs cannot tell. */
 import { formatNumber } from '../../sim/base/format.ts';
+import type { Measure } from '../../sim/scenario/language/measures.ts';
+import { estimateDifference } from '../../sim/tools/study/difference.ts';
 import { intervalText, type Scale } from '../../sim/tools/study/format.ts';
-import type { Panel } from '../../sim/tools/study/panels.ts';
-import type { CellDifference } from '../../sim/tools/study/results.ts';
+import { toObservation } from '../../sim/tools/study/measures.ts';
+import type { PanelRow } from '../../sim/tools/study/panels.ts';
+import type { Estimate } from '../../sim/tools/study/statistics.ts';
 
-export interface Change {
-  /** One for each factor: `1s → 4s` for the one that changes. */
-  readonly labels: readonly string[];
-  /** The row of the changed cell. */
-  readonly row: number;
-  /** `vs 1s`. */
-  readonly versus: string;
-  readonly verdict: 'change' | 'equal' | 'negligible' | 'unclear' | 'unknown';
+/** Two cells that differ in one factor, which has its first level in `before`. */
+export interface CellPair {
+  readonly factor: number;
+  readonly before: PanelRow;
+  readonly after: PanelRow;
+}
+
+interface Judgement {
+  readonly verdict: 'change' | 'negligible' | 'unclear';
+  /** The verdict in a table: `-34%`, `equal`, `unclear`. */
   readonly text: string;
+  /** Orders the changes of one measure, from the greatest fall to the greatest rise. 0 for the other verdicts. */
+  readonly size: number;
+  /** About how many runs would decide an unclear change. Missing if more runs may not help. */
+  readonly runsNeeded?: number;
+}
+
+export interface Change extends CellPair, Judgement {
   /** The paired difference with its interval; empty if there is none. */
   readonly paired: string;
-  /** For an unclear one: about how many runs would decide it. */
-  readonly runsNeeded?: number;
+  /** Whether each seed gave the same value in both cells. */
+  readonly isEqual: boolean;
 }
 
 /** A negligible difference is within this part of the first mean. That of shares is also within `share`. */
 const BOUND = { relative: 0.05, share: 0.01 };
-export const BOUND_TEXT = `±${100 * BOUND.relative} % (and ±${100 * BOUND.share} point for shares)`;
+export const BOUND_TEXT = `±${100 * BOUND.relative} % (a share also within ±${100 * BOUND.share} point)`;
+/** Fewer runs miss many real changes. */
+const MIN_RUNS = 5;
+const UNCLEAR: Judgement = { verdict: 'unclear', text: 'unclear', size: 0 };
 
-/** With more differences, a numeric factor shows only its last level and its turning points. */
-const FEW = 6;
-const MAX_ROWS = 16;
-/** A longer name of the first level is not repeated in each row. */
-const MAX_LABEL = 12;
-
-/** Those that get a row; none if there are too many. */
-export function selectDifferences(all: readonly CellDifference[]): readonly CellDifference[] {
-  const shown = all.filter((one) => {
-    if (all.length <= FEW || one.cell.levels[one.factor].number === null) return true;
-    const sweep = all.filter(({ factor, against }) => factor === one.factor && against === one.against);
-    return one === sweep.at(-1) || isTurningPoint(one, sweep);
-  });
-  return shown.length > MAX_ROWS ? [] : shown;
-}
-
-/** Whether some measure has its maximum or minimum here, clearly beyond both ends of the sweep. */
-function isTurningPoint(one: CellDifference, sweep: readonly CellDifference[]): boolean {
-  return one.estimates.some((own, measure) => {
-    if (!own?.mean || own.halfWidth === null) return false;
-    const heights = sweep.map(({ estimates }) => Math.sign(Number(own.mean)) * (estimates[measure]?.mean ?? 0));
-    const noise = Math.min(own.halfWidth, sweep.at(-1)?.estimates[measure]?.halfWidth ?? Infinity);
-    const peak = Math.max(...heights);
-    return sweep[heights.indexOf(peak)] === one && peak - noise > Math.max(0, ...heights.slice(-1));
-  });
-}
-
-export function describeChange(difference: CellDifference, measure: number, panel: Panel): Change {
-  const { factor, cell, against, estimates } = difference;
-  const judged = judge(difference, measure, panel);
-  const first = against.levels[factor].label.length > MAX_LABEL ? 'first' : against.levels[factor].label;
-  const sign = Number(estimates[measure]?.mean) > 0 ? '+' : '';
-  const isKnown = judged.verdict !== 'unknown';
+/** @param difference that of the runs with the same seed. */
+export function describeChange(pair: CellPair, difference: Estimate | null, measure: Measure, scale: Scale): Change {
+  const [before, after] = [pair.before.estimate, pair.after.estimate];
+  const untested = { ...pair, ...UNCLEAR, paired: '', isEqual: false };
+  if (before === null || after === null) return untested;
+  if (before.unended + after.unended > 0) return { ...untested, ...judgeCensored(pair, measure) };
+  if (difference?.halfWidth == null) return { ...untested, runsNeeded: MIN_RUNS };
+  const isEqual = difference.min === 0 && difference.max === 0;
   return {
-    labels: cell.levels.map(({ label }, index) => (index === factor ? `${first} → ${label}` : label)),
-    row: panel.rows.findIndex(({ result }) => result.cell === cell),
-    versus: `vs ${first}`,
-    text: isKnown ? judged.verdict : '–',
-    paired: isKnown ? sign + intervalText(estimates[measure], { ...panel.scale, isMedian: false }) : '',
-    ...judged,
+    ...pair,
+    ...(isEqual ? judgeEqual(pair, difference) : judge(before, after, difference, scale)),
+    paired: (Number(difference.mean) > 0 ? '+' : '') + intervalText(difference, { ...scale, isMedian: false }),
+    isEqual,
   };
 }
 
-type Judgement = Pick<Change, 'verdict' | 'runsNeeded'> & { readonly text?: string };
-
 /** The size comes from the two means, and the verdict from the interval of their paired runs. */
-export function judge(difference: CellDifference, measure: number, { rows, scale }: Panel): Judgement {
-  const { cell, against, estimates } = difference;
-  const paired = estimates[measure];
-  const [after, before] = [cell, against].map((each) => rows.find(({ result }) => result.cell === each)?.estimate);
-  if (paired?.low == null || paired.high === null || after?.unended || before?.unended) return { verdict: 'unknown' };
-  if (paired.min === 0 && paired.max === 0) return { verdict: 'equal' };
-  const [to, from] = [after, before].map((estimate) => Number(estimate?.mean) * scale.factor);
+function judge(before: Estimate, after: Estimate, difference: Estimate, scale: Scale): Judgement {
+  const [from, to, low, high] = [before.mean, after.mean, difference.low, difference.high].map(Number);
+  const isShare = scale.unit === '%';
   // Runs without a partner may reverse the order of the means.
-  if ((paired.low > 0 && to > from) || (paired.high < 0 && to < from))
-    return { verdict: 'change', text: sizeText(from, to, Number(before?.low) > 0, scale) };
-  const bound = Math.min(BOUND.relative * Math.abs(Number(before?.mean)), scale.unit === '%' ? BOUND.share : Infinity);
-  if (Math.max(-paired.low, paired.high) <= bound) return { verdict: 'negligible' };
+  if ((low > 0 && to > from) || (high < 0 && to < from)) {
+    const text = sizeText(from * scale.factor, to * scale.factor, Number(before.low) > 0, scale);
+    return { verdict: 'change', text, size: (to - from) / (isShare || from === 0 ? 1 : Math.abs(from)) };
+  }
+  const bound = Math.min(BOUND.relative * Math.abs(from), isShare ? BOUND.share : Infinity);
+  if (Math.max(-low, high) <= bound) return { verdict: 'negligible', text: 'negligible', size: 0 };
   // The interval shrinks with the square root of the runs, until it excludes 0 or fits into the bound.
-  const size = Math.abs(Number(paired.mean));
-  const excess = Number(paired.halfWidth) / Math.max(size, bound - size);
-  return { verdict: 'unclear', runsNeeded: paired.runs * excess ** 2 };
+  const distance = Math.abs(Number(difference.mean));
+  const excess = Number(difference.halfWidth) / Math.max(distance, bound - distance);
+  return { ...UNCLEAR, runsNeeded: difference.runs * excess ** 2 };
 }
 
-/** Aims to decide half of the unclear changes. Few runs predict that badly, so it takes 2 to 10 times as many. */
-export function adviseRepeat(changes: readonly Change[], runs: number): string {
+/**
+ * Equal values may be chance: three runs that pass in both cells say little. Only a share still has
+ * an interval then, which shrinks in proportion to the runs. Other measures need `MIN_RUNS`.
+ */
+function judgeEqual({ before, after }: CellPair, { runs, halfWidth }: Estimate): Judgement {
+  const runsNeeded = halfWidth ? (runs * halfWidth) / BOUND.share : MIN_RUNS;
+  const areIdentical = before.result.runs.every(
+    (run, index) => run.fingerprint === after.result.runs[index]?.fingerprint,
+  );
+  return runs >= runsNeeded || areIdentical
+    ? { verdict: 'negligible', text: 'equal', size: 0 }
+    : { ...UNCLEAR, runsNeeded };
+}
+
+/** Censored times have no mean, so this tests the share of the runs in which the time has not ended. */
+function judgeCensored({ before, after }: CellPair, measure: Measure): Judgement {
+  const [these, those] = [after, before].map(({ result }) =>
+    result.runs.map((run) => {
+      const { value, isUnended } = toObservation(run, measure);
+      return { value: value === null && !isUnended ? null : Number(isUnended), trials: 1, isUnended: false };
+    }),
+  );
+  const { low, high } = estimateDifference(these, those, { isShare: true, isSequential: false }) ?? {};
+  if (Number(low) > 0) return { verdict: 'change', text: 'fewer ended', size: Infinity };
+  return Number(high) < 0 ? { verdict: 'change', text: 'more ended', size: -Infinity } : UNCLEAR;
+}
+
+/**
+ * The runs that may decide half of the unclear changes; null if there are none. Few runs predict
+ * that badly, so it takes 2 to 10 times as many as now.
+ */
+export function adviseRepeat(changes: readonly Change[], runs: number): number | null {
   const needs = changes.flatMap(({ runsNeeded }) => runsNeeded ?? []).sort((a, b) => a - b);
-  if (needs.length === 0) return '';
+  if (needs.length === 0) return null;
   const needed = Math.min(10 * runs, Math.max(2 * runs, needs[Math.floor(needs.length / 2)]));
-  return `unclear: too few runs to show or rule out a change. Try --repeat ${10 * Math.ceil(needed / 10)}.`;
+  return 10 * Math.ceil(needed / 10);
 }
 
 /** `-34%`, `×5`, `+2.1 points`. @param isAboveZero whether `from` clearly is. If not, a ratio would be arbitrary. */

@@ -15,7 +15,6 @@ export function comparisonLines(results: Results, palette: Palette, width: numbe
   const inconclusive = comparisons.filter(({ agreement }) => agreement === 'inconclusive');
   const isGood = inconclusive.length === 0 && comparisons.some(({ agreement }) => agreement !== null);
   return [
-    '',
     ...paragraph(`○ published${source === null ? '' : `: ${source}`}`, 2, width).map(palette.dim),
     ...paragraph(verdictText(comparisons), 2, width).map(
       outside.length > 0 ? palette.bad : isGood ? palette.good : palette.warning,

@@ -41,7 +41,7 @@ export async function mergeStudy(
   const finished = { ...loaded, results, code };
   noteChangedRuns(finished, lines, out, shell);
   const { palette, width } = layoutFor(shell, color);
-  printLines(shell, resultLines(results, palette, width));
+  printLines(shell, resultLines(results, palette, width, loaded));
   const missing = results.missing().length;
   if (missing === 0) return finishStudy(folder, finished, lines, shell);
   await folder.exclusively(() => saveJournal(folder, finished, lines, shell));

@@ -1,6 +1,7 @@
-/** The values that a plot covers, in a terminal and in a figure. */
+/** The values that a plot covers, in a terminal and in a figure, and the terminal's plot itself. */
+import { formatNumber } from '../../sim/base/format.ts';
 import { displayEstimate, type Scale } from '../../sim/tools/study/format.ts';
-import type { PanelRow } from '../../sim/tools/study/panels.ts';
+import type { Panel, PanelRow } from '../../sim/tools/study/panels.ts';
 
 /** In the unit of the axis. NaN stands for a missing value. */
 export type Heights = Readonly<Record<'value' | 'low' | 'high' | 'published', number>>;
@@ -46,4 +47,28 @@ export function valueRange(points: readonly Heights[], isLogarithmic: boolean, i
   }
   const isNearlyAll = isPercent && min > 50 && min < 100 && max <= 100;
   return { type: 'linear', domain: isNearlyAll ? [min, 100] : [Math.min(0, min), Math.max(0, max)] };
+}
+
+/** The ends of the axis, and `  ├──●─○┤` for each row: our value with its interval, and the published one. */
+export function drawIntervals(panel: Panel, width: number): readonly string[] {
+  const points = panel.rows.map((row) => toHeights(row, panel.scale));
+  const { type, domain } = valueRange(points, panel.isLogarithmic, panel.scale.unit === '%');
+  const place = type === 'log' ? Math.log : Number;
+  const [start, end] = domain.map(place);
+  // A time that never ended is beyond the axis.
+  const columnOf = (value: number) =>
+    value > domain[1] ? width : Math.round(((place(Math.max(domain[0], value)) - start) / (end - start)) * (width - 1));
+  const lines = points.map(({ value, low, high, published }) => {
+    const marks = Array.from({ length: width }, () => ' ');
+    if (low < high) {
+      marks.fill('─', columnOf(low), columnOf(high));
+      marks[columnOf(low)] = '├';
+      marks[columnOf(high)] = '┤';
+    }
+    if (!Number.isNaN(published)) marks[columnOf(published)] = '○';
+    if (!Number.isNaN(value)) marks[columnOf(value)] = '●';
+    return marks.slice(0, width).join('');
+  });
+  const [from, to] = domain.map((value) => formatNumber(value, domain[0] > domain[1] / 2 ? 5 : 3));
+  return [`${from} ${type === 'log' ? '(log) ' : ''}`.padEnd(width - to.length) + to, ...lines];
 }

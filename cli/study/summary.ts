@@ -1,93 +1,124 @@
 /** What the table of a study says. The terminal and the page only lay it out. */
+import { groupBy } from '../../sim/base/collections.ts';
 import { counted } from '../../sim/base/format.ts';
 import type { Measure } from '../../sim/scenario/language/measures.ts';
-import { intervalText, type Scale } from '../../sim/tools/study/format.ts';
+import { heading, intervalText, type Scale } from '../../sim/tools/study/format.ts';
 import { listTrialCounts } from '../../sim/tools/study/measures.ts';
 import { buildPanels, type Panel, type PanelRow } from '../../sim/tools/study/panels.ts';
 import type { Results } from '../../sim/tools/study/results.ts';
 import type { Estimate } from '../../sim/tools/study/statistics.ts';
-import { adviseRepeat, BOUND_TEXT, type Change, describeChange, judge, selectDifferences } from './changes.ts';
+import { BOUND_TEXT, type Change, describeChange } from './changes.ts';
+import { type ExtremeRun, findExtremes } from './seeds.ts';
 
 /** One number of a table. A part that does not apply is empty. */
 export interface Entry {
   readonly value: string;
   /** `± 8.0`, `[0.20, 0.49]` or `in each run`. */
   readonly interval: string;
-  /** `(2 of 3 runs)`. */
+  /** `2 of 3 runs`. */
   readonly caveat: string;
   readonly marks: readonly string[];
+  /** One for each factor that does not have its first level here. */
+  readonly changes: readonly Change[];
 }
 
 export interface Column extends Panel {
   /** One for each row. */
   readonly entries: readonly Entry[];
-  /** The rows below those of the cells. */
-  readonly changes: readonly Change[];
+  /** The lowest and the highest run, if the study has one cell and its runs differ. */
+  readonly extremes: readonly ExtremeRun[];
 }
 
 export interface Summary {
-  /** The measures in which cells may differ, and those with published values. */
+  /** All measures but the distributions. The main measure is the first. */
+  readonly all: readonly Column[];
+  /** Those in which cells may differ, and those with published values. */
   readonly columns: readonly Column[];
-  /** The other measures. */
-  readonly unchanged: readonly Column[];
+  /** The others, which need only one line each, by their title. That of a study with one cell is empty. */
+  readonly lists: ReadonlyMap<string, readonly Column[]>;
   /** They have several rows for each cell, and so a table each. */
   readonly distributions: readonly Column[];
-  /** How many runs to try; empty if no change is unclear. */
-  readonly advice: string;
   /** How to read the columns; may be empty. */
   readonly legend: string;
-  /** For the measures whose name does not say what they count, or per what. */
+  /** For the system's own metrics, if the heading does not say as much. */
   readonly definitions: readonly string[];
 }
 
 export function summarize(results: Results): Summary {
   const { factors, measures, cells } = results.study;
-  const differences = factors.flatMap((_, factor) => results.differences(factor));
-  const tested = differences.filter(({ estimates }) => estimates.some((estimate) => estimate?.low != null));
-  const shown = selectDifferences(tested);
+  const differences = groupBy(
+    factors.flatMap((_, factor) => results.differences(factor)),
+    ({ cell }) => cell,
+  );
   const panels = buildPanels(results);
   const all = panels.flatMap((panel) => {
-    const index = measures.findIndex(({ name }) => name === panel.name);
+    const { name, rows, scale } = panel;
+    const index = measures.findIndex((each) => each.name === name);
     if (index < 0) return [];
-    const column = {
-      ...toColumn(panel, measures[index]),
-      changes: shown.map((each) => describeChange(each, index, panel)),
-    };
-    const verdicts = differences.map((each) => judge(each, index, panel).verdict);
-    const { metric } = measures[index];
-    return { ...column, isUnchanged: isUnchanged(column, verdicts, panel === panels[0]), metric };
+    const measure = measures[index];
+    const entries = rows.map((after) => ({
+      ...toEntry(after, scale, measure),
+      changes: (differences.get(after.result.cell) ?? []).map(({ factor, against, estimates }) =>
+        describeChange({ factor, before: rows[cells.indexOf(against)], after }, estimates[index], measure, scale),
+      ),
+    }));
+    const extremes = rows.length === 1 ? findExtremes(rows[0].result, measure, scale) : [];
+    return { ...panel, entries, extremes, measure };
   });
-  const columns = all.filter((column) => !column.isUnchanged);
-  const changes = all.flatMap((column) => column.changes);
+  const columns = all.filter((column) => !needsOneLine(column, column === all[0]));
+  const listed = all.filter((column) => !columns.includes(column) || column.extremes.length > 0);
   return {
+    all,
     columns,
-    unchanged: all.filter((column) => column.isUnchanged).map((column) => ({ ...column, changes: [] })),
-    distributions: panels.filter((panel) => panel.factors.length > factors.length).map((panel) => toColumn(panel)),
-    advice: adviseRepeat(changes, Math.max(...panels[0].rows.map(({ result }) => result.needed))),
-    legend: legendText(all, results, shown.length < tested.length, cells.length > 1 && columns.length < all.length),
-    definitions: [...new Set((cells.length > 1 ? columns : all).flatMap(defineMetric))],
+    lists: groupBy(listed, chooseTitle),
+    distributions: panels.filter((panel) => panel.factors.length > factors.length).map(toColumn),
+    legend: legendText(all, results),
+    definitions: [...new Set((cells.length > 1 ? columns : all).flatMap((each) => defineMetric(each, each.measure)))],
   };
 }
 
 /** A column without changes. */
-export function toColumn(panel: Panel, measure?: Measure): Column {
-  return { ...panel, entries: panel.rows.map((row) => toEntry(row, panel.scale, measure)), changes: [] };
+export function toColumn(panel: Panel): Column {
+  return { ...panel, entries: panel.rows.map((row) => toEntry(row, panel.scale)), extremes: [] };
 }
 
-/** The first sentence of its description, if it is a system's own. */
-function defineMetric({ metric }: { readonly metric: Measure['metric'] }): readonly string[] {
-  if (metric?.kind !== 'own' || metric.description === '') return [];
-  return [`${metric.label ?? metric.name}: ${metric.description.split(/(?<=\.) (?=[A-Z])/)[0]}`];
+export const listChanges = ({ entries }: Column) => entries.flatMap(({ changes }) => changes);
+
+/** The words of a definition that add nothing to a heading. */
+const FILLERS = 'a an and the of that per number share mean live second';
+
+/** The first sentence of its description, unless each of its words begins like one of the heading. */
+function defineMetric({ name, scale }: Column, { metric }: Measure): readonly string[] {
+  if (metric?.kind !== 'own') return [];
+  const [sentence] = metric.description.split(/(?<=\.) (?=[A-Z])/);
+  const listStems = (text: string): readonly string[] => text.toLowerCase().match(/\b\w{1,3}/g) ?? [];
+  const known = listStems(`${heading(name, scale)} ${FILLERS}`);
+  return listStems(sentence).every((stem) => known.includes(stem))
+    ? []
+    : [`${metric.label ?? metric.name}: ${sentence}`];
+}
+
+/** A longer label is not repeated in a heading. */
+const MAX_LABEL = 12;
+
+/** `vs 1s`, for each factor whose changes a table shows. With single runs, all of them would be unclear. */
+export function nameBaselines(column: Column): ReadonlyMap<number, string> {
+  const changes = listChanges(column).filter(({ after }) => after.result.needed > 1);
+  const compared = [...column.factors.entries()].filter(([index]) => changes.some(({ factor }) => factor === index));
+  return new Map(
+    compared.map(([index, { name, levels }]) => {
+      const [{ label }] = levels;
+      if (label.length > MAX_LABEL) return [index, compared.length > 1 ? `vs first ${name}` : 'vs first'];
+      const isAmbiguous = compared.filter(([, other]) => other.levels[0].label === label).length > 1;
+      return [index, isAmbiguous ? `vs ${name} ${label}` : `vs ${label}`];
+    }),
+  );
 }
 
 /** The columns that name the rows, each with its heading first. They count the runs unless the method does. */
-export function labelColumns({ factors, rows, changes }: Column): readonly (readonly string[])[] {
-  const names = factors.map(({ name }, factor) => [
-    name,
-    ...rows.map(({ levels }) => levels[factor].label),
-    ...changes.map(({ labels }) => labels[factor]),
-  ]);
-  const runs = ['runs', ...rows.map(({ result }) => String(result.runs.length)), ...changes.map(() => '')];
+export function labelColumns({ factors, rows }: Column): readonly (readonly string[])[] {
+  const names = factors.map(({ name }, factor) => [name, ...rows.map(({ levels }) => levels[factor].label)]);
+  const runs = ['runs', ...rows.map(({ result }) => String(result.runs.length))];
   const isEven = rows.every(
     ({ result: { runs, needed } }) => runs.length === needed && needed === rows[0].result.needed,
   );
@@ -102,27 +133,35 @@ export function countRuns(counts: readonly number[]): string {
 
 function toEntry(row: PanelRow, scale: Scale, measure?: Measure): Entry {
   const [value, ...interval] = intervalText(row.estimate, scale).split(' ');
-  return { value, interval: interval.join(' '), caveat: caveatText(row, measure), marks: row.marks };
+  return { value, interval: interval.join(' '), caveat: caveatText(row, measure), marks: row.marks, changes: [] };
 }
 
 function caveatText({ estimate, result }: PanelRow, measure?: Measure): string {
-  if (estimate === null) return measure === undefined ? '' : '(no value)';
+  if (estimate === null) return measure === undefined ? '' : 'no value';
   const { all, unended, min, max, halfWidth } = estimate;
-  if (unended > 0) return `(${all - unended} of ${all} ended)`;
-  if (all < result.runs.length) return `(${all} of ${result.runs.length} runs)`;
-  if (measure?.metric?.kind === 'settling' && max === 0) return '(held already)';
+  if (unended > 0) return `${all - unended} of ${all} ended`;
+  if (all < result.runs.length) return `${all} of ${result.runs.length} runs`;
+  if (measure?.metric?.kind === 'settling' && max === 0) return 'held already';
   const lacksTrials = measure?.metric?.countsTrials && listTrialCounts(measure, result.cell).length === 0;
-  return lacksTrials && (min === 1 || max === 0) && halfWidth !== null ? `(n = ${all} runs)` : '';
+  return lacksTrials && (min === 1 || max === 0) && halfWidth !== null ? `n = ${all} runs` : '';
 }
 
 const isCensored = ({ estimate }: PanelRow) => estimate !== null && estimate.unended > 0;
 
 /** The main measure keeps its numbers unless they are equal. */
-function isUnchanged({ rows, entries }: Column, verdicts: readonly Change['verdict'][], isMain: boolean): boolean {
+function needsOneLine(column: Column, isMain: boolean): boolean {
+  const { rows, entries } = column;
   if (rows.some(({ published }) => published !== null)) return false;
   if (new Set(entries.map(({ caveat }) => caveat)).size > 1) return false;
-  if (verdicts.length === 0) return rows.length === 1;
-  return verdicts.every((verdict) => verdict === 'equal' || (verdict === 'negligible' && !isMain));
+  const changes = listChanges(column);
+  if (changes.length === 0 || column.factors.some(({ levels }) => levels.length === 0)) return rows.length === 1;
+  return changes.every(({ verdict, isEqual }) => isEqual || (verdict === 'negligible' && !isMain));
+}
+
+function chooseTitle(column: Column): string {
+  if (column.rows.length === 1) return '';
+  const isOpen = listChanges(column).some(({ verdict }) => verdict === 'unclear');
+  return isOpen ? 'Equal so far, but too few runs to rule out a change' : 'No change found in these means';
 }
 
 /** One entry for all cells: the range of their values, or their common value with the widest interval. */
@@ -139,17 +178,16 @@ export function mergeEntries({ rows, entries }: Column): Entry {
   return { ...entry, marks: [...new Set(rows.flatMap(({ marks }) => marks))] };
 }
 
-export const UNCHANGED = 'No change found';
-
-function legendText(columns: readonly Column[], { study }: Results, hasMore: boolean, hasList: boolean): string {
-  const changes = columns.flatMap((column) => column.changes.map(({ verdict }) => verdict));
+function legendText(columns: readonly Column[], { study }: Results): string {
+  const changes = study.repeat.atMost === 1 ? [] : columns.flatMap(listChanges);
+  const has = (word: string) => changes.some(({ text }) => text === word);
   return [
-    changes.some((verdict) => verdict !== 'unknown') && 'Changes are tested against noise (95 %, paired by seed).',
-    (hasList || changes.includes('negligible')) &&
-      `No or negligible change: equal runs, or an interval within ${BOUND_TEXT}.`,
-    hasMore && 'differences.csv compares more cells.',
+    changes.length > 0 && 'Changes are tested against noise (95 %, paired by seed).',
+    has('unclear') && '"unclear" means that these runs neither show nor rule out a change.',
+    has('negligible') && `No or negligible change means within ${BOUND_TEXT}.`,
     columns.some(({ rows }) => rows.some(isCensored)) && '"never" means not within the run.',
-    changes.length > 0 && columns.some(({ scale }) => scale.isMedian) && 'Changes compare means, not medians.',
+    columns.some((each) => each.scale.isMedian && listChanges(each).some(({ paired }) => paired)) &&
+      'Changes compare means, not medians.',
     study.repeat.atMost === 1 && study.cells.length > 1 && 'One run per cell cannot tell a change from noise.',
   ]
     .filter(Boolean)

@@ -1,6 +1,5 @@
 /** The results of a study for a terminal. */
 
-import { groupBy } from '../../sim/base/collections.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/index.ts';
@@ -9,56 +8,58 @@ import type { CellResult, Results } from '../../sim/tools/study/results.ts';
 import { listWarnings } from '../../sim/tools/study/warnings.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { hangingIndent, paragraph } from '../text/layout.ts';
+import { stateAdvice, stateAnswer } from './answer.ts';
 import { comparisonLines } from './comparison.ts';
-import { curveLines, tableLines, unchangedLines } from './panel.ts';
-import { countRuns, summarize, UNCHANGED } from './summary.ts';
+import type { LoadedStudy } from './load.ts';
+import { curveLines } from './panel.ts';
+import { playCommand } from './seeds.ts';
+import { countRuns, type Summary, summarize } from './summary.ts';
+import { listLines, tableLines } from './table-layout.ts';
 
-/** All lines of the result. */
-export function resultLines(results: Results, palette: Palette, width: number): readonly string[] {
-  const { question, cells, factors } = results.study;
-  const { columns, unchanged, distributions, advice, legend, definitions } = summarize(results);
-  // Without a table, nothing else names the levels.
-  const levels = factors.map(({ name, levels }) => `${name} ${levels.map(({ label }) => label).join(', ')}`.trim());
-  const curves = buildCurves(results);
-  // Curves may differ although their means do not.
-  const scope = curves.length + distributions.length > 0 ? ' in these means' : '';
-  const where = scope || (columns.length === 0 ? ` with ${levels.join('; ')}` : '');
-  const title = cells.length > 1 && unchanged.length > 0 ? paragraph(UNCHANGED + where, 0, width) : [];
+/**
+ * All lines of the result. The warnings and the answer come last, so that they stay on the screen.
+ * @param loaded is needed for the command that plays a run.
+ */
+export function resultLines(
+  results: Results,
+  palette: Palette,
+  width: number,
+  loaded?: LoadedStudy,
+): readonly string[] {
+  const summary = summarize(results);
+  const { columns, lists, distributions, legend, definitions } = summary;
+  const itemLines = (bullet: string, texts: readonly string[]) =>
+    texts.filter(Boolean).flatMap((text) => hangingIndent(bullet, escapeLine(text), 2, width));
+  const textLines = (text: string) => paragraph(escapeLine(text), 0, width);
   const sections = [
     tableLines(columns, palette, width),
-    paragraph(advice, 2, width).map(palette.warning),
-    [...title.map(palette.heading), ...unchangedLines(unchanged, palette, width)],
+    ...[...lists].map(([title, own]) => [...textLines(title).map(palette.heading), ...listLines(own, palette, width)]),
     ...distributions.map((column) => tableLines([column], palette, width)),
-    ...curves.map((curve) => curveLines(curve, palette, width)),
-    mergeWarnings(listWarnings(results)).flatMap((text) =>
-      hangingIndent('! ', escapeLine(text), 2, width).map(palette.warning),
-    ),
-    [legend, ...definitions]
-      .filter(Boolean)
-      .flatMap((text) => hangingIndent('- ', escapeLine(text), 2, width).map(palette.dim)),
+    ...buildCurves(results).map((curve) => curveLines(curve, palette, width)),
+    itemLines('- ', [legend, ...definitions]).map(palette.dim),
+    itemLines('! ', listWarnings(results)).map(palette.warning),
+    comparisonLines(results, palette, width),
+    brokenLines(results.cells(), palette, width),
+    [
+      ...textLines(stateAnswer(summary, results)).map(palette.heading),
+      ...textLines(stateAdvice(summary, results)).map(palette.warning),
+      ...(loaded === undefined ? [] : seedLines(summary, loaded, width)),
+    ],
   ];
   return [
-    ...paragraph(question, 0, width).map(palette.heading),
+    ...paragraph(results.study.question, 0, width).map(palette.heading),
     ...paragraph(methodText(results), 2, width).map(palette.dim),
     ...sections.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines])),
-    ...comparisonLines(results, palette, width),
-    ...brokenLines(results.cells(), palette, width),
   ];
 }
 
-/** A warning that begins with a measure, or quotes such a warning of a run. */
-const ABOUT_MEASURE = /^(?:(.+?)( in [\d,]+ of .+?)\. With .*?seed \d+: )?("[^"]+")(.*)$/;
-
-/** Warnings that say the same of several measures become one. */
-export function mergeWarnings(texts: readonly string[]): readonly string[] {
-  const parsed = texts.map((text) => {
-    const [, kind, where, name, rest = text] = ABOUT_MEASURE.exec(text) ?? [];
-    return { text, where, name, key: kind ? kind + rest.replace(/"[^"]*"|\d[\d.,]*/g, '') : rest };
-  });
-  return Array.from(groupBy(parsed, ({ key }) => key).values(), ([first, ...others]) => {
-    const names = others.flatMap(({ name, where }) => (where === first.where ? (name ?? []) : name + where));
-    return names.length === 0 ? first.text : `${first.text} Likewise ${names.join(', ')}.`;
-  });
+/** For the first measure whose runs differ. The command is not wrapped, so that it can be copied. */
+function seedLines({ all }: Summary, loaded: LoadedStudy, width: number): readonly string[] {
+  const column = all.find(({ extremes }) => extremes.length > 0);
+  if (column === undefined) return [];
+  const [lowest, highest] = column.extremes.map(({ seed }) => seed);
+  const text = `${column.name} is lowest with seed ${lowest}, and highest with seed ${highest}. To play that run:`;
+  return [...paragraph(text, 0, width), `  ${playCommand(loaded, highest)}`].map(escapeLine);
 }
 
 /** `12 cells with 5 to 20 runs each, …`. */
@@ -100,5 +101,5 @@ export function listCaveats(results: Results): readonly string[] {
 function brokenLines(cells: readonly CellResult[], palette: Palette, width: number): readonly string[] {
   const [heading, ...runs] = describeBroken(cells);
   if (heading === undefined) return [];
-  return ['', `  ${palette.bad(heading)}`, ...runs.flatMap((line) => paragraph(line, 4, width))];
+  return [`  ${palette.bad(heading)}`, ...runs.flatMap((line) => paragraph(line, 4, width))];
 }

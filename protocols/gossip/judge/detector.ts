@@ -122,6 +122,7 @@ export const DETECTOR_METRICS: Readonly<Record<string, Metric>> = {
   },
   'false suspicion rate': {
     unit: '1/s',
+    displayUnit: '1/s per peer',
     description: 'False suspicions per live peer and second.',
     ifMissing: NO_DETECTOR,
     summary: (run) => ratio(countFalseSuspicions(run) * SECOND, run.processUpUs),

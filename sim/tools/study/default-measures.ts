@@ -46,9 +46,9 @@ function listNamedMeasures(plan: Plan): readonly string[] {
   return [...nameMeasures(plan, [...expected, ...(plan.measure?.metrics ?? [])]), ...windows];
 }
 
-/** The first metric under `measure`, which a study shows before those that nobody asked for. */
-export function findMainMeasure(plan: Plan): string | undefined {
-  return nameMeasures(plan, plan.measure?.metrics ?? []).at(0);
+/** The metrics under `measure`, and then under `expect`. A study shows them before those that nobody asked for. */
+export function listAskedMeasures(plan: Plan): readonly string[] {
+  return [...nameMeasures(plan, plan.measure?.metrics ?? []), ...listNamedMeasures(plan)];
 }
 
 function nameMeasures(plan: Plan, queries: readonly MetricQuery[]): readonly string[] {

@@ -109,7 +109,7 @@ function bracketText(...numbers: readonly [value: number, low: number, high: num
 }
 
 /** A time that did not end is infinite. */
-function valueOrNever(value: number): string {
+export function valueOrNever(value: number): string {
   return Number.isFinite(value) ? formatNumber(value) : 'never';
 }
 

@@ -38,15 +38,16 @@ export interface PanelRow {
   readonly isPending?: true;
 }
 
-/** In the order of the study, but the panel of its plot comes first. */
+/** In the order of the study, but the panel of its plot comes first, and then those that the scenario asks for. */
 export function buildPanels(results: Results): readonly Panel[] {
-  const { measures, plot } = results.study;
+  const { measures, plot, asked = [] } = results.study;
   const nameOf = ({ name }: Measure) => {
     const share = parseShareName(name);
     return share === null ? name : `share of each ${share.of}`;
   };
   const byName = groupBy(measures.keys(), (index) => nameOf(measures[index]));
-  return [...new Set([plot.y, ...measures].map(nameOf))].map((name) =>
+  const first = asked.flatMap((name) => measures.filter((measure) => measure.name === name));
+  return [...new Set([plot.y, ...first, ...measures].map(nameOf))].map((name) =>
     buildPanel(name, byName.get(name) ?? [], results),
   );
 }

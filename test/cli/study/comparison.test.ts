@@ -18,7 +18,6 @@ test('a study shows a published value that has no tolerance band, but gives no v
   const results = resultsOf('repeat: 1\npublished: [[time-outs], [7]]', () => ({ values: { 'time-outs': 1 } }));
   expect(estimateRows(results)[1].slice(-5, -1)).toEqual([7, null, null, null]);
   expect(comparisonLines(results, palette, 80)).toEqual([
-    '',
     '  ○ published',
     '  The study gives no tolerance bands for the published values.',
   ]);

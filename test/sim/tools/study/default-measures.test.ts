@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
 import { toObservation } from '../../../../sim/tools/study/measures.ts';
+import { buildPanels } from '../../../../sim/tools/study/panels.ts';
 import { listWarnings } from '../../../../sim/tools/study/warnings.ts';
 import { runOnce, runStudy } from '../../../support/sim/tools.ts';
 
@@ -33,6 +34,15 @@ test('a study also measures the metrics that its scenario names, and the time un
 test("a study takes its default measures from the scenario as the study's `set` has changed it", () => {
   const set = { expect: { 'hit rate': { 'at least': '1%' } }, 'measure.metrics': 'bytes sent per node' };
   expect(listMeasures(SCENARIO, { set })).toEqual([...OF_WORKLOAD, 'hit rate', 'bytes sent per node']);
+});
+
+test('a study shows the metrics under `measure` first, then those under `expect`, and then the others', () => {
+  const names = buildPanels(runStudy(supernode, SCENARIO, {})).map(({ name }) => name);
+  expect([names[0], names[1], names.at(-1)]).toEqual([
+    'messages sent per node',
+    'finds latency p99',
+    'finds latency mean',
+  ]);
 });
 
 test('a study of an earlier version keeps its measures', () => {

@@ -1,0 +1,111 @@
+/** The answer of a study: what its settings did to the main measure, in one sentence. */
+import { maxOf, minOf } from '../../sim/base/collections.ts';
+import { listSome } from '../../sim/files/reading.ts';
+import { displayEstimate } from '../../sim/tools/study/format.ts';
+import type { Results } from '../../sim/tools/study/results.ts';
+import { adviseRepeat, type Change } from './changes.ts';
+import { type Column, listChanges, type Summary } from './summary.ts';
+
+/** Of a longer sweep, the answer names both ends, the minimum and the maximum. */
+const MAX_LEVELS = 5;
+
+/** Empty for a study that has only the shares of a distribution. */
+export function stateAnswer({ all }: Summary, results: Results): string {
+  if (all.length === 0) return '';
+  const [main] = all;
+  const { cells, distributions } = results.study;
+  const changed = all.filter((column) => listChanges(column).some(({ verdict }) => verdict === 'change'));
+  const isFlat = listChanges(main).length > 0 && changed[0] !== main;
+  return [
+    results.missing().length > 0 ? 'Answer so far:' : 'Answer:',
+    `${describeMain(main)}.`,
+    isFlat && (distributions.length > 0 || cells[0].timesUs.length > 0) && 'The curves may still differ.',
+    isFlat &&
+      changed.length > 0 &&
+      `Other measures changed: ${listSome(
+        changed.map(({ name }) => name),
+        3,
+      )}.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** How to decide the unclear changes of the main measure; may be empty. Other measures often have no effect to find. */
+export function stateAdvice({ all: [main] }: Summary, results: Results): string {
+  if (main === undefined || results.missing().length > 0) return '';
+  const unclear = listChanges(main).filter(({ verdict }) => verdict === 'unclear');
+  const repeat = adviseRepeat(unclear, maxOf(main.rows.map(({ result }) => result.needed)));
+  if (repeat !== null) return `Try --repeat ${repeat} to decide the unclear changes in ${main.name}.`;
+  const isCensored = unclear.some(({ before, after }) => before.estimate?.unended || after.estimate?.unended);
+  return isCensored ? 'Runs ended before the event. A longer duration may decide what is unclear.' : '';
+}
+
+function describeMain(column: Column): string {
+  const { rows, factors, scale } = column;
+  const name = scale.isMedian ? `the median of ${column.name}` : column.name;
+  if (rows.every(({ estimate }) => estimate === null)) return `${name} has no value`;
+  if (rows.length === 1) return `${name} is ${describeRow(column, 0)}`;
+  const varied = [...new Set(listChanges(column).map(({ factor }) => factor))].sort((a, b) => a - b);
+  if (varied.length > 1)
+    return `the change in ${column.name} is ${joinClauses(varied.map((factor) => describeFactor(column, factor)))}`;
+  const values = rows.map(({ estimate }) => (estimate ? displayEstimate(estimate, scale).value : Number.NaN));
+  const known = values.filter((value) => !Number.isNaN(value));
+  const extremes = [values.indexOf(minOf(known)), values.lastIndexOf(maxOf(known))];
+  if (varied.length === 0 || factors.some(({ levels }) => levels.length === 0)) {
+    const [from, to] = extremes.map((row) => describeRow(column, row, rows[row].result.cell.name));
+    return `${name} ranges from ${from} to ${to}; sampled cells are not tested against noise`;
+  }
+  const [factor] = varied;
+  const clauses = rows.flatMap(({ levels }, row) => {
+    if (rows.length > MAX_LEVELS && ![0, rows.length - 1, ...extremes].includes(row)) return [];
+    return describeRow(
+      column,
+      row,
+      row === 0 ? `${factors[factor].name} ${levels[factor].label}` : levels[factor].label,
+    );
+  });
+  return `${name} is ${joinClauses(clauses)}`;
+}
+
+/** `2.39 hops with 32 (+81%)`. A single cell has no level, and shows its interval. */
+function describeRow({ rows, entries, scale }: Column, row: number, level?: string): string {
+  const { value, interval, caveat, marks, changes } = entries[row];
+  const number = rows[row].estimate === null ? 'unknown' : formatQuantity(value, scale.unit);
+  const remarks = [
+    level === undefined && interval,
+    caveat,
+    ...changes.map(({ text, verdict, paired }) =>
+      scale.isMedian && verdict === 'change' && paired ? `mean ${text}` : text,
+    ),
+    marks.length > 0 && 'see the warning',
+  ].filter(Boolean);
+  return `${number}${level === undefined ? '' : ` with ${level}`}${remarks.length > 0 ? ` (${remarks.join(', ')})` : ''}`;
+}
+
+const formatQuantity = (value: string, unit: string) =>
+  value === 'never' ? '"never"' : `${value} ${unit === 'count' ? '' : unit}`.trim();
+
+/** The largest change by a factor, and the one between the same two levels that is least like it. */
+function describeFactor(column: Column, factor: number): string {
+  const { name } = column.factors[factor];
+  const changes = listChanges(column).filter((change) => change.factor === factor);
+  const largest = changes.reduce((most, each) => (Math.abs(each.size) >= Math.abs(most.size) ? each : most));
+  if (largest.verdict !== 'change')
+    return `${changes.some(({ verdict }) => verdict === 'unclear') ? 'unclear' : 'negligible'} for ${name}`;
+  const sign = Math.sign(largest.size);
+  const other = changes
+    .filter((each) => each !== largest && each.after.levels[factor] === largest.after.levels[factor])
+    .sort((a, b) => sign * (a.size - b.size))
+    .at(0);
+  const nameOthers = ({ after }: Change) =>
+    after.levels
+      .map(({ label }, index) => `${column.factors[index].name} ${label}`)
+      .toSpliced(factor, 1)
+      .join(', ');
+  const [from, to] = [largest.before, largest.after].map(({ levels }) => levels[factor].label);
+  const contrast = other === undefined ? '' : ` (${other.text} with ${nameOthers(other)})`;
+  return `${largest.text} from ${name} ${from} to ${to} with ${nameOthers(largest)}${contrast}`;
+}
+
+const joinClauses = (clauses: readonly string[]) => `${clauses.slice(0, -1).join(', ')}, and ${clauses.at(-1)}`;
