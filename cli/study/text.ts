@@ -58,7 +58,7 @@ function seedLines({ all }: Summary, loaded: LoadedStudy, width: number): readon
   const column = all.find(({ extremes }) => extremes.length > 0);
   if (column === undefined) return [];
   const [lowest, highest] = column.extremes.map(({ seed }) => seed);
-  const text = `${column.name} is lowest with seed ${lowest}, and highest with seed ${highest}. To play that run:`;
+  const text = `${column.name} is lowest with seed ${lowest}, and highest with seed ${highest}. To play the highest:`;
   return [...paragraph(text, 0, width), `  ${playCommand(loaded, highest)}`].map(escapeLine);
 }
 

@@ -15,7 +15,7 @@ nodes: 8
 duration: 20s
 workload: { lookup: { rate: 4/s, until: 5s } }
 measure: { metrics: path length }
-expect: [{ ideal ring: stable within 2s of 15s }]`,
+expect: [{ ideal ring: eventually within 12s of the start }]`,
 );
 
 test.each([
@@ -26,6 +26,7 @@ test.each([
   needs('a POSIX system');
   const out = join(folder, name);
   const study = await sim(['study', file, ...options, '--repeat', '4', '--workers', '1', '--out', out]);
+  expect(study.err).toContain('report.html');
   const runs = readJournals([out], {}).toSorted((a, b) => a.values['path length mean'] - b.values['path length mean']);
   expect(study.out).toMatch(RegExp(`path length.*seed ${runs[0].seed}\\).*seed ${runs[3].seed}\\)`));
   const [, command] = /peerscope (.*--seed.*)/.exec(study.out);
