@@ -6,6 +6,7 @@ import { readRecording } from '../../../sim/recording/read.ts';
 import { bookmarksOf } from '../../../sim/recording/recording.ts';
 import type { Report } from '../../../sim/report/report.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { isFull } from '../../support/long.ts';
 
 const folder = temporaryFolder();
 const run = (...args: string[]) => sim(args, { env: { INIT_CWD: folder }, systems });
@@ -23,7 +24,7 @@ const ENDINGS = [
   ['supernode', / 6s +↳ south: removes zoe/],
   ['superpeer', /searches +✓ 3 correct/],
   ['news', /east: 1 item after 1 retry/],
-  ['gossip', /forgets the list of max although it is up/],
+  ['gossip', /forgets the list of \w+ although it is up/],
 ] as const;
 
 test.each(ENDINGS)(
@@ -38,6 +39,13 @@ test.each(ENDINGS)(
     expect(control.out).not.toMatch(effect);
   },
 );
+
+test.each(ENDINGS)('the last command of the lecture on %s has its effect with other seeds', async (system, effect) => {
+  for (let seed = 1; seed <= (isFull ? 20 : 2); seed++)
+    expect
+      .soft((await run(...readLastCommand(system), '--seed', `${seed}`, '--quiet')).out, `seed ${seed}`)
+      .toMatch(effect);
+});
 
 test('the lecture on news stops right after the health check that it names', async () => {
   const file = 'scenarios/lectures/news-crash.recording';
