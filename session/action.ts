@@ -13,7 +13,8 @@ export type SessionAction =
   | { readonly kind: 'setSpeed'; readonly speed: Speed }
   /** Moves by this number of events; a negative number goes back. */
   | { readonly kind: 'step'; readonly events: number }
-  | { readonly kind: 'goTo'; readonly timeUs: number }
+  /** With `slackUs`, on to the last event that is at most this much later. */
+  | { readonly kind: 'goTo'; readonly timeUs: number; readonly slackUs?: number }
   | { readonly kind: 'goToEvent'; readonly event: number }
   /** To the next (1) or previous (−1) marker. `which` chooses among them. */
   | { readonly kind: 'goToMarker'; readonly direction: 1 | -1; readonly which: MarkerFilter }

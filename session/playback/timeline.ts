@@ -98,7 +98,7 @@ export type SeekTarget =
       /** The clock then goes on to this time, unless there is an event before it. */
       readonly thenUs?: number;
     }
-  | { readonly timeline: Timeline; readonly event: null; readonly timeUs: number };
+  | { readonly timeline: Timeline; readonly event: null; readonly timeUs: number; readonly slackUs?: number };
 
 export function comparePositions(a: Position, b: Position): number {
   return a.event - b.event || a.injections - b.injections;

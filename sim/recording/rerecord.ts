@@ -48,7 +48,8 @@ function rerecord(given: Recording, plan: Plan, engine: string): Recording | Rec
   try {
     return recordAtSameTimes(given, plan, engine, agreed);
   } catch (error) {
-    if (!(error instanceof UnknownProcess)) throw error;
+    // `instanceof` is true for every SetupError, also with a subclass.
+    if (!(error instanceof UnknownProcess && 'bookmark' in error)) throw error;
     const { bookmark, process, message } = error;
     const { look, choices = null } = bookmark;
     const index = listChoices(choices).findIndex(({ peer }) => peer === process);

@@ -1,12 +1,14 @@
-/** The comparison of two branches: their changes, the effect on the metrics, and the first event that differs. */
+/** The comparison of two branches: their changes, the effect on expectations and metrics, and the first event that differs. */
 
 import type { Difference } from '../../session/view/compare.ts';
+import type { ComparedRow } from '../../session/view/outcomes.ts';
 import { clockText, type ViewModel } from '../../session/view/view-model.ts';
 import { formatNumber } from '../../sim/base/format.ts';
+import { formatDuration } from '../../sim/index.ts';
 import type { Ui } from '../model/ui.ts';
 import { arrangePanels } from '../screen/layout.ts';
 import { spansWidth } from '../screen/spans.ts';
-import { ACCENT, FAINT, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
+import { ACCENT, BAD, FAINT, GOOD, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
 import type { Size, Span } from '../screen/surface.ts';
 import { pad, wrap } from '../screen/width.ts';
 import { Dialog } from './dialog.tsx';
@@ -22,6 +24,10 @@ interface ComparisonProps {
 }
 
 const CLOSE = ['esc', 'close'] as const;
+const MAX_COLUMNS = 96;
+const MARK_STYLES = { '✓': GOOD, '✗': BAD, '?': WARN };
+
+const formatTime = (us: number) => formatDuration(us - (us % 1000));
 
 export function Comparison({ difference, view, size, scroll = 0 }: ComparisonProps) {
   const { lines, table } = listLines(difference, view, size.columns);
@@ -52,34 +58,78 @@ export function countHiddenLines(ui: Ui, view: ViewModel): number {
   return Math.max(0, listLines(ui.overlay.difference, view, ui.size.columns).lines.length - rows);
 }
 
-function listLines(difference: Difference, { about }: ViewModel, columns: number) {
-  const { lines: names, injected, numbers, numbersAtUs, chance } = difference;
+function listLines(difference: Difference, view: ViewModel, columns: number) {
+  const { lines: names, injected, main, numbers, chance } = difference;
+  const width = Math.min(MAX_COLUMNS, columns - 4);
+  const paragraph = (text: string, style: Span[1]) => wrap(text, width).map((line): Spans => [[line, style]]);
   const changes = names.flatMap((name, index) =>
     injected[index].map(
-      (label): Spans => [
+      ({ label, atUs }): Spans => [
         [`${name}: `, MUTED],
         ['▾ ', WARN],
         [label, PLAIN],
+        [atUs === undefined ? '' : ` at ${formatTime(atUs)}`, MUTED],
       ],
     ),
   );
   const caveat = `The runs also differ by chance: each has its own random draws for ${chance.join(', ')}. Not every difference is an effect of the change.`;
-  const caveats =
-    chance.length === 0 ? [] : wrap(caveat, Math.min(72, columns - 4)).map((line): Spans => [[line, WARN]]);
-  const table = numbers.length === 0 ? [] : formatTable([{ name: '', values: names }, ...numbers]);
-  const finding = numbers.length === 0 ? 'no metric differs.' : 'these metrics differ:';
-  const caption: Spans = [[`At ${clockText(numbersAtUs, about.durationUs)}, ${finding}`, PLAIN]];
-  const lines = [...changes, ...caveats, [], caption, ...table, [], ...describeEvents(difference, about.durationUs)];
+  const table = main.length + numbers.length === 0 ? [] : formatTable(difference, width);
+  const lines = [
+    ...changes,
+    ...(difference.expected === 0 ? [] : paragraph(describeVerdicts(difference), STRONG)),
+    ...paragraph(describeTime(difference) + (table.length === 0 ? ' No metric differs.' : ''), PLAIN),
+    ...(chance.length === 0 ? [] : paragraph(caveat, WARN)),
+    ...table,
+    [],
+    ...describeEvents(difference, view.about.durationUs),
+  ];
   return { lines, table };
 }
 
-function formatTable(rows: Difference['numbers']): readonly Spans[] {
-  const nameWidth = Math.max(...rows.map(({ name }) => name.length));
-  const valueWidth = Math.max(...rows.flatMap(({ values }) => values.map((value) => value.length)));
-  return rows.map(({ name, values }) => [
-    [`  ${pad(name, nameWidth)}`, MUTED],
-    ...values.map((value): Span => [`  ${pad(value, valueWidth, 'right')}`, STRONG]),
-  ]);
+function describeVerdicts({ lines, expected, holding, isPartial }: Difference): string {
+  const counts = lines.map((name, index) => `${holding[index]} of ${expected} in ${name}`);
+  return `Expectations that hold${isPartial ? ' so far' : ''}: ${counts.join(', ')}.`;
+}
+
+function describeTime({ numbersAtUs, isPartial }: Difference): string {
+  const until = formatTime(numbersAtUs);
+  return isPartial
+    ? `Compared from the start to ${until}, before the end.`
+    : `Compared from the start to the end, at ${until}.`;
+}
+
+/** The first line has the headings. A long name wraps, so that the values stay in view. */
+function formatTable({ lines, main, numbers }: Difference, width: number): readonly Spans[] {
+  const heading: ComparedRow = { name: '', values: lines };
+  const rows = [heading, ...main, ...numbers];
+  const listCells = ({ values, marks }: ComparedRow) =>
+    values.map((value, index) => `${value} ${marks?.[index] ?? ''}`.trim());
+  const valueWidth = Math.max(...rows.flatMap(listCells).map((cell) => cell.length));
+  const nameWidth = Math.min(
+    Math.max(...rows.map(({ name }) => name.length)),
+    Math.max(12, width - 2 * valueWidth - 6),
+  );
+  const format = (row: ComparedRow, isMain: boolean): readonly Spans[] => {
+    const [first = '', ...rest] = wrap(row.name, nameWidth);
+    const nameStyle = isMain ? PLAIN : MUTED;
+    const cells = listCells(row).map(
+      (cell, index): Span => [
+        `  ${pad(cell, valueWidth, 'right')}`,
+        row.marks ? MARK_STYLES[row.marks[index]] : isMain ? STRONG : PLAIN,
+      ],
+    );
+    return [
+      [[`  ${pad(first, nameWidth)}`, nameStyle], ...cells],
+      ...rest.map((line): Spans => [[`    ${line}`, nameStyle]]),
+    ];
+  };
+  const divider: readonly Spans[] =
+    main.length > 0 && numbers.length > 0 ? [[['Other metrics that differ', MUTED]]] : [];
+  return [
+    ...[heading, ...main].flatMap((row) => format(row, true)),
+    ...divider,
+    ...numbers.flatMap((row) => format(row, false)),
+  ];
 }
 
 function describeEvents(difference: Difference, durationUs: number): readonly Spans[] {

@@ -1,11 +1,11 @@
-/** The tree of the run's branches, and the comparison of two of them. */
+/** The tree of the run's branches, and the dialog with the result of an action. */
 
 import { useState } from 'react';
-import type { Difference } from '../../session/view/compare.ts';
 import { formatClock } from '../format.ts';
 import { language, t, tRun } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { BranchView, PageState } from '../worker/page-state.ts';
+import { Comparison } from './comparison.tsx';
 import { Dialog } from './dialog.tsx';
 
 interface BranchesProps {
@@ -51,9 +51,14 @@ function Branch({ branch, act }: BranchProps) {
       <button type="button" aria-current={isCurrent} onClick={() => act({ kind: 'switchTo', timeline: id })}>
         <b>{tRun(name)}</b>{' '}
         <small>{t('played up to event {event}', { event: seenUpTo.toLocaleString(language()) })}</small>
-        {changes.map(({ text, afterEvent }) => (
+        {changes.map(({ text, afterEvent, atUs }) => (
           <span key={`${afterEvent} ${text}`}>
-            {tRun(text)} <small>{t('after event {event}', { event: afterEvent.toLocaleString(language()) })}</small>
+            {tRun(text)}{' '}
+            <small>
+              {atUs !== undefined
+                ? t('at {time}', { time: formatClock(atUs) })
+                : t('after event {event}', { event: afterEvent.toLocaleString(language()) })}
+            </small>
           </span>
         ))}
       </button>
@@ -111,69 +116,6 @@ export function ResultDialog({ page: { alert }, act }: BranchesProps) {
   return (
     <Dialog title={title} onClose={onClose}>
       <pre>{alert.lines.join('\n')}</pre>
-    </Dialog>
-  );
-}
-
-function Comparison({ difference, onClose }: { readonly difference: Difference; readonly onClose: () => void }) {
-  const { lines, injected, lastCommonEvent, lastCommonUs, same, first, numbers, numbersAtUs, chance } = difference;
-  return (
-    <Dialog title={t('{one} and {other}', { one: tRun(lines[0]), other: tRun(lines[1]) })} onClose={onClose}>
-      <p>{lines.flatMap((branch, index) => injected[index].map((label) => `${tRun(branch)}: ${tRun(label)}. `))}</p>
-      {chance.length > 0 && (
-        <p>
-          <b>
-            {t(
-              'The runs also differ by chance: each has its own random draws for {parts}. Not every difference is an effect of the change.',
-              { parts: chance.join(', ') },
-            )}
-          </b>
-        </p>
-      )}
-      {numbers.length > 0 && (
-        <>
-          <p>{t('At {time}, these metrics differ:', { time: formatClock(numbersAtUs, 3) })}</p>
-          <table className="numbers">
-            <thead>
-              <tr>
-                <th />
-                {lines.map((branch) => (
-                  <th key={branch}>{tRun(branch)}</th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {numbers.map(({ name, values }) => (
-                <tr key={name}>
-                  <th>{name}</th>
-                  <td>{values[0]}</td>
-                  <td>{values[1]}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </>
-      )}
-      <p>
-        {t('The last common event is #{event} at {time}.', {
-          event: lastCommonEvent.toLocaleString(language()),
-          time: formatClock(lastCommonUs, 3),
-        })}
-      </p>
-      <p>{same}</p>
-      {first !== null && (
-        <table>
-          <tbody>
-            {lines.map((branch, index) => (
-              <tr key={branch}>
-                <th>{tRun(branch)}</th>
-                <th>{first[index] === null ? '' : formatClock(first[index].timeUs, 3)}</th>
-                <td>{first[index]?.text ?? t('no more events')}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
     </Dialog>
   );
 }

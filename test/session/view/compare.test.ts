@@ -46,7 +46,11 @@ describe('a comparison', () => {
       lines: ['trunk', 'branch 1'],
       lastCommonEvent: 8,
       lastCommonUs: 1_080_000,
-      injected: [[], ['change']],
+      injected: [[], [{ label: 'change', atUs: 1.5e6 }]],
+      expected: 0,
+      holding: [0, 0],
+      main: [],
+      isPartial: false,
       same: 'After it, 2 events are the same. The first event that differs:',
       first: [
         { event: 11, timeUs: 2_040_000, text: 'greeter-2 accepts the connection of greeter-1' },
@@ -85,7 +89,7 @@ describe('a comparison', () => {
   ])('tells events apart by their %s', (_, other) => {
     expect(compared(QUIET, 0, greet('greeter-0', 1), other)).toMatchObject({
       lines: ['branch 1', 'branch 2'],
-      injected: [['other'], ['change']],
+      injected: [[{ label: 'other' }], [{ label: 'change' }]],
       same: 'The first event that differs:',
     });
   });
@@ -157,7 +161,7 @@ describe('at a question, a comparison with the trunk does not show the answer', 
   it('in a lecture, until the end of its part', () => {
     const lecture = replaying({ ...recording, lecture: { startUs: 0, earlier: [], later: [] } });
     lecture.goTo(1.5);
-    expect(compare(lecture)).toMatchObject({ numbers: [], first: null });
+    expect(compare(lecture)).toMatchObject({ isPartial: true, main: [], numbers: [], first: null });
     lecture.goTo(2.5);
     expect(compare(lecture).numbers).not.toEqual([]);
   });
@@ -175,4 +179,34 @@ it('a comparison of long timelines stops before their end', () => {
   const { same } = compareTimelines(player, branches[0], branches[1], new Texts(plan.system, world));
   expect(same).toMatch(/events are the same in both/);
   expect(player.hasRunToEnd(branches[0])).toBe(false);
+});
+
+describe('the conclusion of a comparison', () => {
+  const EXPECT =
+    'expect: [greetings correct: { at least: 10% }, greetings in vain: { at most: 30% }, greetings false negative: 0%]\n';
+
+  it('has changed verdicts, then changed values, then named metrics, and nothing twice', () => {
+    const text = `${GREETINGS}${EXPECT}measure: { metrics: [round trip] }\n`;
+    expect(differenceAfterCrash(open(text), 1.5, 'greeter-2')).toMatchObject({
+      injected: [[], [{ atUs: 1.5e6 }]],
+      expected: 3,
+      holding: [3, 2],
+      main: [
+        { values: ['25%', '50%'], marks: ['✓', '✗'] },
+        { values: ['75%', '50%'], marks: ['✓', '✓'] },
+        { name: 'round trip', values: ['70ms', '60ms'] },
+      ],
+      numbers: [{ name: 'greetings correct' }, { name: 'greetings in vain' }],
+    });
+  });
+
+  it('covers more events than are compared one by one, and keeps the latest events in the log', () => {
+    const opened = open(BEATS.replace('1000s', '5000s'));
+    opened.goTo(3);
+    const { entries } = opened.act({ kind: 'whatIf', action: crashOf('greeter-0') }).view;
+    const before = entries.slice(-20);
+    const { alert, view } = opened.act({ kind: 'compare', timeline: 0 });
+    expect(alert.difference).toMatchObject({ numbersAtUs: 5000e6, isPartial: false });
+    expect(view.entries.slice(-20)).toEqual(before);
+  });
 });

@@ -296,18 +296,25 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     await harness.clickAll();
     const difference = {
       lines: ['trunk', 'branch 1'],
-      injected: [['a'], ['b', 'c']],
+      injected: [[{ label: 'a', atUs: 2.2e6 }], [{ label: 'b' }, { label: 'c' }]],
       lastCommonEvent: 1234,
       lastCommonUs: 2e6,
       same: 'Then they differ.',
       first: [{ timeUs: 2.5e6, text: 'n3 answers' }, null],
       numbers: [{ name: 'live', values: ['4', '3'] }],
       numbersAtUs: 3e6,
+      isPartial: false,
+      expected: 1,
+      holding: [1, 0],
+      main: [{ name: 'lookups correct: at least 99%', values: ['100%', '50%'], marks: ['✓', '✗'] }],
       chance: ['churn'],
     };
     const alerts = [
       { kind: 'difference', difference },
-      { kind: 'difference', difference: { ...difference, first: null, numbers: [], chance: [] } },
+      {
+        kind: 'difference',
+        difference: { ...difference, first: null, main: [], holding: [1, 1], isPartial: true, numbers: [], chance: [] },
+      },
       { kind: 'divergence', lines: ['one', 'two'] },
       { kind: 'violation', lines: [] },
     ];
@@ -315,7 +322,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       await harness.look(alert.kind, 'components/branches ResultDialog', { page: { ...page, alert }, act });
     await harness.pin('branches');
     const numbers = Array.from({ length: 80 }, (_, row) => ({ name: `metric ${row}`, values: ['4', '3'] }));
-    const long = { kind: 'difference', difference: { ...difference, numbers } };
+    const long = { kind: 'difference', difference: { ...difference, main: [], numbers } };
     await harness.show('components/branches ResultDialog', { page: { ...page, alert: long }, act });
     expect((await harness.page.getByText('differ by chance').boundingBox()).y).toBeGreaterThan(0);
     await harness.page.keyboard.press('Escape');
