@@ -1,5 +1,5 @@
 import { isCorrected, type Versioned } from '../../sim/protocol.ts';
-import { ratio } from './numbers.ts';
+import { ratio, sum } from './numbers.ts';
 
 /** Statistics of durations. They take the same memory however long the run is. */
 export interface DurationStats {
@@ -30,7 +30,7 @@ export const meanUs = ({ sumUs, count }: DurationStats) => ratio(sumUs, count);
 
 export const shortestUs = ({ minUs, count }: DurationStats) => (count === 0 ? Number.NaN : minUs);
 
-/** All waits for one kind of event, also those that it has not ended. */
+/** All waits for one kind of event, also those that have not ended. */
 export interface Waits {
   readonly ended: DurationStats;
   readonly open: readonly { readonly sinceUs: number }[];
@@ -38,31 +38,31 @@ export interface Waits {
   readonly abandoned?: number;
 }
 
-interface Moment {
+interface RunEnd {
   readonly nowUs: number;
   readonly config: Versioned;
 }
 
-/** A mean that lacks this share of its waits describes only the survivors. */
-const NOTABLE_SHARE = 0.1;
+/** A mean may lack this share of its waits, and be too small by this share. Beyond it, it describes only the survivors. */
+export const MAX_LEFT_OUT = 0.1;
 
-/** A young wait is normal at the end of a run. One that is older than `limitUs` is missing. */
-function countMissing({ ended, open, abandoned = 0 }: Waits, { nowUs, config }: Moment, limitUs = ended.maxUs): number {
-  const overdue = open.filter(({ sinceUs }) => nowUs - sinceUs > limitUs).length;
-  return overdue + (isCorrected(config, 'missingCasesCount') ? abandoned : 0);
+/** NaN if nothing waited, and Infinity (censored) if the waits that are overdue or abandoned matter. */
+export function meanWaitUs({ ended, open, abandoned = 0 }: Waits, { nowUs, config }: RunEnd): number {
+  const { count, sumUs, maxUs } = ended;
+  if (!isCorrected(config, 'missingCasesCount')) return meanUs(ended);
+  // A young wait is normal at the end of a run. The fewer have ended, the more it may exceed the longest of them.
+  const normalUs = count === 0 ? nowUs / 2 : maxUs * (1 + 2 / count);
+  const overdueUs = open.map(({ sinceUs }) => nowUs - sinceUs).filter((ageUs) => ageUs > normalUs);
+  const missing = overdueUs.length + abandoned;
+  const leastMeanUs = ratio(sumUs + sum(overdueUs, Number), count + overdueUs.length);
+  const isBiased = missing > MAX_LEFT_OUT * (missing + count) || leastMeanUs > (1 + MAX_LEFT_OUT) * meanUs(ended);
+  return isBiased ? Infinity : meanUs(ended);
 }
 
-/** NaN if nothing waited, and Infinity (censored) if a notable share of the waits is missing. */
-export function meanWaitUs(waits: Waits, now: Moment): number {
-  const { count, maxUs } = waits.ended;
-  // The fewer waits have ended, the more a normal one may exceed the longest of them.
-  const limitUs = count === 0 ? now.nowUs / 2 : maxUs * (1 + 2 / count);
-  const missing = isCorrected(now.config, 'missingCasesCount') ? countMissing(waits, now, limitUs) : 0;
-  return missing > NOTABLE_SHARE * (missing + count) ? Infinity : meanUs(waits.ended);
-}
-
-/** NaN if nothing waited, and Infinity (censored) if any wait is missing. */
-export function longestWaitUs(waits: Waits, now: Moment): number {
-  if (isCorrected(now.config, 'metricsNeedSamples') && countMissing(waits, now) > 0) return Infinity;
-  return waits.ended.count === 0 ? Number.NaN : waits.ended.maxUs;
+/** NaN if nothing waited, and Infinity (censored) if the longest wait has not ended. */
+export function longestWaitUs({ ended, open, abandoned = 0 }: Waits, { nowUs, config }: RunEnd): number {
+  if (abandoned > 0 && isCorrected(config, 'missingCasesCount')) return Infinity;
+  if (isCorrected(config, 'metricsNeedSamples') && open.some(({ sinceUs }) => nowUs - sinceUs > ended.maxUs))
+    return Infinity;
+  return ended.count === 0 ? Number.NaN : ended.maxUs;
 }

@@ -52,11 +52,6 @@ export function processesWithRole<P extends ProtocolTypes>(world: World<P>, role
     .filter((process) => process.role === role);
 }
 
-/** When a process of that role last crashed or left; 0 if none has. */
-export function lastStopUs<P extends ProtocolTypes>(world: World<P>, role: string): number {
-  return processesWithRole(world, role).reduce((last, { stoppedAtUs }) => Math.max(last, stoppedAtUs ?? 0), 0);
-}
-
 /** A broken machine may name an address that no process has. */
 export function nameOf<P extends ProtocolTypes>(address: Address, world: World<P>): string {
   return address < world.size ? world.process(address).name : byAddress(address);

@@ -1,5 +1,11 @@
 /** How good the estimates of push-sum are, by the values of the live peers. */
-import type { Address, GaugeSample, MetricSpec, RunSummary } from '../../../sim/protocol.ts';
+import {
+  type Address,
+  type GaugeSample,
+  isCorrected,
+  type MetricSpec,
+  type RunSummary,
+} from '../../../sim/protocol.ts';
 import { maximum, ratio } from '../../common/numbers.ts';
 import { liveProcesses } from '../../common/world.ts';
 import { estimateOf, hasStopped } from '../extensions/push-sum.ts';
@@ -70,14 +76,15 @@ function hasPushSum({ config }: GossipWorld): boolean {
   return config.pushSum.everyUs !== null;
 }
 
-function shareStopped({ world }: Sample): number | undefined {
+export function shareStopped({ world }: Sample): number | undefined {
   if (!hasPushSum(world)) return undefined;
   const live = liveProcesses(world);
   const stopped = live.filter(({ state: { pushSum } }) => pushSum !== null && hasStopped(pushSum));
   return ratio(stopped.length, live.length);
 }
 
-function roundsUntilAccurate({ world, holdsSinceUs }: Run): number | undefined {
+function roundsUntilAccurate({ world, judged, holdsSinceUs }: Run): number | undefined {
+  if (judged.live === 0 && isCorrected(world.config, 'missingCasesCount')) return undefined;
   const { everyUs } = world.config.pushSum;
   const accurateSinceUs = holdsSinceUs['means accurate'];
   return everyUs === null || accurateSinceUs === undefined ? undefined : (accurateSinceUs ?? Infinity) / everyUs;

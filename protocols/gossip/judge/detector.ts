@@ -2,7 +2,14 @@
  * The quality of the failure detector: how fast it suspects dead peers, and how often and how long
  * it suspects live ones. It watches only stored entries, so `expiry` may take a case away from it.
  */
-import { type Address, isCorrected, type MetricSpec, type RunSummary, SECOND } from '../../../sim/protocol.ts';
+import {
+  type Address,
+  isCorrected,
+  type MetricSpec,
+  type RecordedOutage,
+  type RunSummary,
+  SECOND,
+} from '../../../sim/protocol.ts';
 import {
   addDuration,
   durationsSince,
@@ -160,12 +167,15 @@ function listDetections(run: Run, since = run.before.judged): Waits {
 }
 
 function listMistakes({ judged, before }: Run): Waits {
-  return {
-    ended: durationsSince(before.judged.mistakes, judged.mistakes),
-    open: entriesOf(judged.mistakenSinceUs).flatMap(([, times]) =>
-      entriesOf(times).map(([, sinceUs]) => ({ sinceUs })),
-    ),
-  };
+  return { ended: durationsSince(before.judged.mistakes, judged.mistakes), open: listOpenMistakes(judged) };
+}
+
+/** A peer that has deleted a live suspect suspects nobody, but has not recovered. */
+export function listOpenMistakes({ mistakenSinceUs }: JudgeState): readonly RecordedOutage[] {
+  const what = 'a live peer has been suspected or forgotten';
+  return entriesOf(mistakenSinceUs).flatMap(([, times]) =>
+    entriesOf(times).map(([, sinceUs]) => ({ what, sinceUs, untilUs: null })),
+  );
 }
 
 /** NaN if the detector is off, or has missed most of its cases. */

@@ -1,7 +1,8 @@
 /** The invariants and liveness properties, and the flaws that violate them. */
 
 import { type Address, isCorrected, type Property, type Violation } from '../../../sim/protocol.ts';
-import { lastStopUs, processesWithRole, violation } from '../../common/world.ts';
+import { lastStopUs } from '../../common/victims.ts';
+import { processesWithRole, violation } from '../../common/world.ts';
 import { groups, has, keysOf, SEPARATOR, scan, type Table, type Tables } from '../database/tables.ts';
 import type { State } from '../state.ts';
 import type { NewsTypes, NewsWorld } from '../types.ts';

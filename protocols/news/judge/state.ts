@@ -1,5 +1,5 @@
 /** The judge's state: an immutable value. */
-import type { Address, HistoryEntry, OperationId } from '../../../sim/protocol.ts';
+import type { Address, HistoryEntry, OperationId, RecordedOutage } from '../../../sim/protocol.ts';
 import type { Position } from '../database/log.ts';
 import type { Operation } from '../database/statements.ts';
 import { EMPTY_TABLE, EMPTY_TABLES, get, type Table, type Tables } from '../database/tables.ts';
@@ -82,13 +82,12 @@ export interface ServiceStatus {
   readonly replicasUp: number;
 }
 
-/** The primary could not commit, or the gateway of an area was paused. */
-export interface Stall {
+/** See `stalls.ts`. */
+export interface Stall extends RecordedOutage {
   /** Null for the database. */
   readonly area: string | null;
+  /** The primary, or the area's gateway, when the stall began. */
   readonly server: Address;
-  readonly sinceUs: number;
-  readonly untilUs: number | null;
   /** Whether another server has ended it. */
   readonly isFailover?: boolean;
 }

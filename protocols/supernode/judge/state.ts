@@ -6,8 +6,9 @@ import { NO_DURATIONS } from '../../common/durations.ts';
 import { NO_SEARCHES } from '../../common/searches.ts';
 import { EMPTY_TIMELINE } from '../../common/timeline.ts';
 import type { Trie } from '../../common/trie.ts';
+import type { Strandings } from '../../common/victims.ts';
 
-export type JudgeState = Readonly<typeof EMPTY_JUDGE_STATE>;
+export interface JudgeState extends Readonly<typeof EMPTY_JUDGE_STATE>, Strandings {}
 
 export const EMPTY_JUDGE_STATE = {
   ...NO_RESTARTS,

@@ -1,8 +1,15 @@
-/** The values of `convergence time` and of `time until` a property, from the monitors of the run. */
+/**
+ * The values of `convergence time` and of `time until` a property, from the monitors of the run.
+ *
+ * A property may hold only because it overlooks the victims of a fault: an index is accurate while
+ * the nodes of a dead supernode are in none. So the time also waits for the property's `premises`,
+ * and for the outages that the judge has recorded.
+ */
 import { formatDuration } from '../../base/time.ts';
 import { isCorrected } from '../../contract/corrections.ts';
 import { findMetric, listSettlingMetrics, type SettlingMetric } from '../../contract/metric-table.ts';
 import type { ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { RecordedOutage } from '../../contract/system.ts';
 import { type DeadlineOrigins, deadlineStartUs, findFirstDeadline } from '../../scenario/deadlines.ts';
 import { asksForMetric } from '../../scenario/measured.ts';
 import type { Plan } from '../../scenario/plan.ts';
@@ -32,14 +39,10 @@ export function readSettlingTimes<P extends ProtocolTypes>(engine: Engine<P>): R
     if (monitors.length === 0) continue;
     const { startUs, deadline } = findSettlingStart(metric, plan, engine);
     const mayRelapse = deadline?.kind === 'eventually';
-    let endUs = startUs;
-    for (const monitor of monitors) {
-      // A premise that holds at the recovery has not delayed it, whatever happens later.
-      if (mayRelapse && endUs > startUs && holdsAt(monitor, endUs)) continue;
-      endUs = Math.max(endUs, findTrueUs(monitor, endUs, mayRelapse));
-    }
-    for (const { sinceUs, untilUs } of plan.system.properties[metric.watches].listOutages?.(engine.judgeState) ?? [])
-      if (!mayRelapse || sinceUs <= endUs) endUs = Math.max(endUs, untilUs ?? Infinity);
+    const [own, ...others] = listOutages(plan, monitors, engine.judgeState);
+    const endUs = mayRelapse
+      ? findFirstRecoveryUs(own, others.flat(), startUs)
+      : own.concat(...others).reduce((us, outage) => Math.max(us, endOf(outage)), startUs);
     const us = endUs - startUs;
     const wasTested = mayRelapse && us > 0 && endUs < (monitors[0].untestedSinceUs ?? 0);
     if (us === Infinity || wasTested || whyVacuous(plan, monitors, us === 0) === null) times[metric.name] = us;
@@ -72,12 +75,40 @@ export function findSettlingStart(metric: SettlingMetric, plan: Pick<Plan, 'expe
   return { startUs: (deadline ? deadlineStartUs(deadline.since, origins) : origins.lastDisturbanceUs) ?? 0, deadline };
 }
 
-export function holdsAt({ trueIntervals }: PropertyMonitor, us: number): boolean {
-  return trueIntervals.some(({ fromUs, untilUs }) => fromUs <= us && us < (untilUs ?? Infinity));
+/** When each of the awaited properties was false, and then the outages that the judge has recorded for them. */
+export function listOutages(
+  plan: VersionedPlan,
+  awaited: readonly PropertyMonitor[],
+  judgeState: unknown,
+): readonly (readonly RecordedOutage[])[] {
+  const recorded = awaited.map(({ name }) => plan.system.properties[name].listOutages?.(judgeState) ?? []);
+  return [...awaited.map(listFalsePeriods), ...(isCorrected(plan, 'missingCasesCount') ? recorded : [])];
 }
 
-/** @param mayRelapse whether it is enough that the property becomes true once after `startUs`. */
-function findTrueUs({ holds, sinceUs, trueIntervals }: PropertyMonitor, startUs: number, mayRelapse: boolean): number {
-  const first = mayRelapse ? trueIntervals.find(({ fromUs }) => fromUs > startUs) : undefined;
-  return first?.fromUs ?? (holds ? sinceUs : Infinity);
+function listFalsePeriods({ name, holds, sinceUs, trueIntervals }: PropertyMonitor): readonly RecordedOutage[] {
+  const what = `"${name}" is false`;
+  const ended = trueIntervals.map(({ fromUs }, i) => ({
+    what,
+    sinceUs: trueIntervals[i - 1]?.untilUs ?? 0,
+    untilUs: fromUs,
+  }));
+  return holds ? ended : [...ended, { what, sinceUs, untilUs: null }];
+}
+
+const endOf = ({ untilUs }: RecordedOutage) => untilUs ?? Infinity;
+const byStart = (a: RecordedOutage, b: RecordedOutage) => a.sinceUs - b.sinceUs;
+
+/** The property's own outage comes first, so that a peer's join before it is not taken for the recovery. */
+function findFirstRecoveryUs(
+  own: readonly RecordedOutage[],
+  others: readonly RecordedOutage[],
+  startUs: number,
+): number {
+  const first = [...own, ...others.toSorted(byStart)].find((outage) => endOf(outage) > startUs);
+  return first === undefined ? startUs : skipOutages(others, endOf(first));
+}
+
+/** The first time from `fromUs` on that lies in none of the outages; Infinity if there is none. */
+export function skipOutages(outages: readonly RecordedOutage[], fromUs: number): number {
+  return outages.toSorted(byStart).reduce((us, each) => (each.sinceUs <= us ? Math.max(us, endOf(each)) : us), fromUs);
 }

@@ -19,17 +19,19 @@ const MAX_COOL_DOWN_SHARE = 0.1;
 const lengthUs = ({ fromUs, untilUs }: TimeWindow) => untilUs - fromUs;
 const quoteAll = (names: readonly string[]) => names.map((name) => `"${name}"`).join(', ');
 const listTrafficRates = (plan: Plan) => listAskedTraffic(plan).flatMap(([name, { isRate }]) => (isRate ? name : []));
+const listOwnThroughputs = ({ system }: Plan) =>
+  Object.keys(system.metrics).filter((name) => system.metrics[name].isThroughput);
 
-export function findDilutedLoad({ simulation }: AssessedRun): readonly Symptom[] {
+export function findDilutedLoad({ simulation, isRead }: AssessedRun): readonly Symptom[] {
   if (!simulation.finished) return [];
   // The remedy for idle time also leaves out the cool-down.
-  return [...findIdleTime(simulation), ...findCountedCoolDown(simulation.plan)].slice(0, 1);
+  return [...findIdleTime(simulation), ...findCountedCoolDown(simulation.plan, isRead)].slice(0, 1);
 }
 
-/** Throughput and utilization leave out the cool-down, but traffic does not. */
-function findCountedCoolDown(plan: Plan): readonly Symptom[] {
+/** Throughput and utilization leave out the cool-down, but traffic and a system's own throughput do not. */
+function findCountedCoolDown(plan: Plan, isRead: AssessedRun['isRead']): readonly Symptom[] {
   const { fromUs, untilUs } = measuredTime(plan);
-  const metrics = listTrafficRates(plan);
+  const metrics = [...listTrafficRates(plan), ...listOwnThroughputs(plan).filter(isRead)];
   const hasLoad = plan.workload.length + plan.churn.length > 0 && fromUs < activeEndUs(plan);
   const share = (plan.coolDownUs ?? 0) / (plan.durationUs - fromUs);
   if (!hasLoad || untilUs < Infinity || share <= MAX_COOL_DOWN_SHARE || metrics.length === 0) return [];
@@ -85,6 +87,6 @@ function listMeansOverTime(plan: Plan): readonly string[] {
     ...(plan.processing === undefined ? [] : [UTILIZATION]),
     ...throughputs.map(({ name }) => name),
     ...listTrafficRates(plan),
-    ...Object.entries(plan.system.metrics).flatMap(([name, { isThroughput }]) => (isThroughput ? name : [])),
+    ...listOwnThroughputs(plan),
   ];
 }

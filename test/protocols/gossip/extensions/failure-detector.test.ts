@@ -35,6 +35,13 @@ describe('failure detection', () => {
     expect(summary['false suspicion rate']).toBeCloseTo(2 / 240, 6);
   });
 
+  test('a mistake lasts equally long if the entry expires in between', () => {
+    const isolate: Action = { kind: 'isolate', who: named('n1'), answers: false, forUs: 35 * SECOND };
+    const settings = { ...parts.settings, expiry: '40s', t4: '1s' };
+    const { summary } = run(gossip, { ...parts, settings, actions: script([[57, isolate]]) });
+    expect(summary).toMatchObject({ 'false suspicions': 2, 'mean mistake time': 25 * SECOND });
+  });
+
   test.each([
     ['crash: { nodes: n1, restart: after 100s }', '1ms', null],
     ['crash: { nodes: n1, restart: after 100s }', '1h', null],

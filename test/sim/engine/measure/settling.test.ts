@@ -94,6 +94,20 @@ test.each([
   ['chord', 'convergence time: { at most: 1s }', 'faults: { at: 4s, crash: all }'],
   ['gossip', 'no false suspicion: always', EARLY_EXPIRY],
   ['gossip', 'false suspicions: 0', EARLY_EXPIRY],
+  [
+    'gossip',
+    'rounds until accurate: { at most: 9 }',
+    'config: { pushSum: { every: 1s } }, faults: { at: 1s, crash: all }',
+  ],
+  ['gossip', 'means accurate: stable by 9s', 'config: { pushSum: { every: 1s } }, faults: { at: 1s, crash: all }'],
+  ['chord', 'valid ring: stable by 20s', 'faults: { at: 4s, crash: all }'],
+  ['supernode', 'every live node registered: stable by 20s', 'faults: { at: 4s, crash: all }'],
+  ['supernode', 'time until every live node registered: { at most: 1s }', 'faults: { at: 4s, pause: supernode-1 }'],
+  [
+    'superpeer',
+    'every live peer registered: stable by 20s',
+    'traits: { rehomes: false }, faults: { at: 4s, crash: superpeer-1 }',
+  ],
 ])('in %s, "%s" does not pass by leaving out cases', (system, expectation, keys) => {
   const variant = system === 'chord' ? 'paper' : 'hardened';
   const passes = (version: string) => {
@@ -108,4 +122,22 @@ test.each(['join: 1', 'crash: superpeer-1'])('a later "%s" does not undo a recov
     script: [{ at: 5s, crash: peer-2 }, { at: 30s, ${later} }],
     expect: [indexes accurate: eventually within 9s of 5s, time until indexes accurate: { at most: 9s }] }`;
   expect(runOnce(systems.get('superpeer'), scenario).json.result).toBe('passed');
+});
+
+test('expectations that end before the last server crashes keep their verdicts', () => {
+  const keys = 'duration: 9s, faults: { at: 8s, crash: superpeer }';
+  const expected = '[indexes accurate: always from 2s until 7s, indexes accurate: always from 2s]';
+  const { expectations } = run('superpeer', `${keys}, expect: ${expected}`);
+  expect(expectations.map(({ result }) => result)).toEqual(['passed', 'undecided']);
+});
+
+test('a peer that has shut down with its superpeer delays the convergence until it restarts', () => {
+  const converge = (later: string) =>
+    run(
+      'superpeer',
+      `duration: 25s, traits: { rehomes: false }, faults: [{ at: 4s, crash: superpeer-1 }, ${later}],
+      expect: { convergence time: { at most: 3s } }`,
+    ).expectations[0];
+  expect(converge('')).toMatchObject({ result: 'failed', finding: expect.stringMatching(/peer-1 lost its superpeer/) });
+  expect(converge('{ at: 20s, restart: peer-1 }').result).toBe('passed');
 });

@@ -1,0 +1,85 @@
+/**
+ * What judges need so that a recovery covers the victims of a fault.
+ *
+ * A client is *stranded* if each server that has registered it is paused, or partitioned from it. It
+ * is still in an index, but must fail over as if its server had crashed.
+ */
+import {
+  type Address,
+  isCorrected,
+  type ProtocolTypes,
+  type RecordedOutage,
+  type Versioned,
+  type World,
+} from '../../sim/protocol.ts';
+import { get, has, remove, set, type Trie } from './trie.ts';
+import { processesWithRole } from './world.ts';
+
+type VersionedTypes = ProtocolTypes & { Config: Versioned };
+
+/** For a property that is trivially true once all processes of this role have stopped. */
+export function needsLive<P extends VersionedTypes>(role: string) {
+  return {
+    whyUntested(world: World<P>): string | null {
+      if (!isCorrected(world.config, 'missingCasesCount')) return null;
+      for (let address = 0; address < world.size; address++)
+        if (world.alive(address) && world.process(address).role === role) return null;
+      return `no ${role} is alive`;
+    },
+    untestedSinceUs: (world: World<P>) => lastStopUs(world, role),
+  };
+}
+
+/** When a process of that role last crashed or left; 0 if none has. */
+export function lastStopUs<P extends ProtocolTypes>(world: World<P>, role: string): number {
+  return processesWithRole(world, role).reduce((last, { stoppedAtUs }) => Math.max(last, stoppedAtUs ?? 0), 0);
+}
+
+/** Whether the server is neither down nor paused, and the network connects the two in both directions. */
+export function canRespond<P extends ProtocolTypes>(server: Address, client: Address, world: World<P>): boolean {
+  return world.process(server).status === 'up' && world.reachable(client, server) && world.reachable(server, client);
+}
+
+// --- Stranded clients ---
+
+export interface Strandings {
+  /** @internal By client: since when it has been stranded. */
+  readonly strandedSinceUs?: Trie<number>;
+  /** @internal The periods in which any client was stranded. Only the last one may be open. */
+  readonly strandings?: readonly RecordedOutage[];
+}
+
+/** Makes a judge's `observeFault`. A client that is paused or reaches no server is itself the failure, and no victim. */
+export function trackStranded<P extends VersionedTypes>(
+  listServers: (world: World<P>) => readonly (readonly [Address, { readonly registrations: Trie<unknown> }])[],
+  listClients: (world: World<P>) => readonly (readonly [Address, unknown])[],
+) {
+  return <J extends Strandings>(judgeState: J, world: World<P>, isLasting: boolean): J => {
+    if (!isLasting || !isCorrected(world.config, 'takeoversAreFailovers'))
+      return withStranded(judgeState, null, world.nowUs);
+    const servers = listServers(world);
+    let stranded: Trie<number> = null;
+    for (const [client] of listClients(world)) {
+      const homes = servers.filter(([, { registrations }]) => has(registrations, client));
+      // A partitioned server may have removed the client meanwhile.
+      const sinceUs = get(judgeState.strandedSinceUs ?? null, client) ?? (homes.length > 0 ? world.nowUs : undefined);
+      if (sinceUs === undefined || homes.some(([home]) => canRespond(home, client, world))) continue;
+      if (servers.some(([server]) => canRespond(client, server, world))) stranded = set(stranded, client, sinceUs);
+    }
+    return withStranded(judgeState, stranded, world.nowUs);
+  };
+}
+
+/** Another server has registered the client, or the client has stopped. */
+export function endStranding<J extends Strandings>(judgeState: J, client: Address, nowUs: number): J {
+  return withStranded(judgeState, remove(judgeState.strandedSinceUs ?? null, client), nowUs);
+}
+
+function withStranded<J extends Strandings>(judgeState: J, stranded: Trie<number>, nowUs: number): J {
+  let { strandedSinceUs: before = null, strandings = [] } = judgeState;
+  if (stranded === before) return judgeState;
+  const what = 'clients have had only a paused or partitioned server';
+  if (before === null) strandings = [...strandings, { what, sinceUs: nowUs, untilUs: null }];
+  if (stranded === null) strandings = strandings.map((each) => ({ ...each, untilUs: each.untilUs ?? nowUs }));
+  return { ...judgeState, strandedSinceUs: stranded, strandings };
+}

@@ -1,0 +1,54 @@
+/**
+ * What some times leave out by definition. Correct protocols have such cases too, as when a rumor
+ * dies out. So these times keep their values, and a warning names the rest.
+ */
+import { counted, formatNumber, type RunSummary, type Symptom } from '../../../sim/protocol.ts';
+import { MAX_LEFT_OUT } from '../../common/durations.ts';
+import { entriesOf, get } from '../../common/trie.ts';
+import type { GossipTypes } from '../types.ts';
+import { shareStopped } from './accuracy.ts';
+import { EMPTY_HISTORY, reachedAfterUs } from './ground-truth.ts';
+import { at } from './sequence.ts';
+import type { JudgeState } from './state.ts';
+import { isSpreading, listJudgedUpdates } from './updates.ts';
+
+type Run = RunSummary<GossipTypes, JudgeState>;
+
+export function listOmissions(run: Run): readonly Symptom[] {
+  return [...findDeadUpdates(run), ...findUnstopped(run), ...findDeadEntries(run)];
+}
+
+function findDeadUpdates(run: Run): readonly Symptom[] {
+  const updates = listJudgedUpdates(run);
+  return [50, 90, 99, 100].flatMap((percent) => {
+    const short = updates.filter((update) => reachedAfterUs(update, percent) === undefined);
+    const dead = short.filter((update) => !isSpreading(update, run)).length;
+    if (short.length === updates.length || dead <= MAX_LEFT_OUT * updates.length) return [];
+    return {
+      subject: `time to ${percent}%`,
+      evidence: `The time to ${percent}% leaves out ${formatNumber(dead)} of ${counted(updates.length, 'update')}, which died out before.`,
+      remedy: `Measure "reached ${percent}%" too.`,
+      metrics: [`time to ${percent}%`, `rounds to ${percent}%`],
+    };
+  });
+}
+
+function findUnstopped(run: Run): readonly Symptom[] {
+  const stopped = shareStopped(run);
+  if (!stopped || stopped >= 1 - MAX_LEFT_OUT) return [];
+  const subject = 'rounds until the last stop';
+  const evidence = `"${subject}" leaves out ${counted(Math.round((1 - stopped) * run.judged.live), 'peer')} that never stopped.`;
+  return [{ subject, evidence, remedy: 'Measure "stopped peers" too.', metrics: [subject] }];
+}
+
+/** A crash leaves the live peers up to date, so even a system that never forgets a dead peer converges at once. */
+function findDeadEntries({ judged, holdsSinceUs, lastDisturbanceUs }: Run): readonly Symptom[] {
+  const isLeftOut = entriesOf(judged.endedAtUs).some(([peer, endedAtUs]) => {
+    const { made } = get(judged.origins, peer) ?? EMPTY_HISTORY;
+    return made.length > 0 && (endedAtUs === lastDisturbanceUs || at(made, 0).reached > 0);
+  });
+  if (!isLeftOut || judged.live === 0 || holdsSinceUs['all up to date'] == null) return [];
+  const subject = 'convergence time';
+  const evidence = `"${subject}" covers only the live peers. It does not wait until they have forgotten the dead ones.`;
+  return [{ subject, evidence, remedy: 'Measure "dead entries" too.', metrics: [subject] }];
+}
