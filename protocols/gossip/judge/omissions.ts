@@ -14,13 +14,16 @@ import { isSpreading, listJudgedUpdates } from './updates.ts';
 
 type Run = RunSummary<GossipTypes, JudgeState>;
 
+const PERCENTS = [50, 90, 99, 100];
+const nameTimesTo = (percent: number) => [`time to ${percent}%`, `rounds to ${percent}%`];
+
 export function listOmissions(run: Run): readonly Symptom[] {
-  return [...findDeadUpdates(run), ...findUnstopped(run), ...findDeadEntries(run)];
+  return [...findDeadUpdates(run), ...findExtinction(run), ...findUnstopped(run), ...findDeadEntries(run)];
 }
 
 function findDeadUpdates(run: Run): readonly Symptom[] {
   const updates = listJudgedUpdates(run);
-  return [50, 90, 99, 100].flatMap((percent) => {
+  return PERCENTS.flatMap((percent) => {
     const short = updates.filter((update) => reachedAfterUs(update, percent) === undefined);
     const dead = short.filter((update) => !isSpreading(update, run)).length;
     if (short.length === updates.length || dead <= MAX_LEFT_OUT * updates.length) return [];
@@ -28,9 +31,15 @@ function findDeadUpdates(run: Run): readonly Symptom[] {
       subject: `time to ${percent}%`,
       evidence: `The time to ${percent}% leaves out ${formatNumber(dead)} of ${counted(updates.length, 'update')}, which died out before.`,
       remedy: `Measure "reached ${percent}%" too.`,
-      metrics: [`time to ${percent}%`, `rounds to ${percent}%`],
+      metrics: nameTimesTo(percent),
     };
   });
+}
+
+function findExtinction({ judged }: Run): readonly Symptom[] {
+  const evidence = 'All peers have stopped. An update counts as complete when the last peer that lacks it stops.';
+  const metrics = PERCENTS.flatMap((percent) => [...nameTimesTo(percent), `reached ${percent}%`]);
+  return judged.live === 0 ? [{ subject: 'no peer', evidence, metrics }] : [];
 }
 
 function findUnstopped(run: Run): readonly Symptom[] {

@@ -1,6 +1,6 @@
 /**
  * Each metric that a system declares meets two control runs: a longer one, and one without the fault.
- * By default a metric must not depend on the length, and must be positive without a fault. The
+ * By default a metric must not depend on the length, and must not vanish without the fault. The
  * patterns below name the others, so a new metric of another kind fails until it is listed.
  */
 import { describe, expect, test } from 'vitest';
@@ -27,7 +27,13 @@ const SYMPTOMS = anyOf(
 
 /** Further scenarios, for the metrics that have no value in the healthy one. */
 const FORMS: Record<string, Record<string, Record<string, unknown>>> = {
-  supernode: { 'stale locations': { faults: crash('any 50% of node') } },
+  supernode: {
+    'stale locations': {
+      variant: 'described',
+      faults: crash('any 50% of node'),
+      workload: { find: { rate: '5/s', from: '12s', until: '20s' } },
+    },
+  },
   chord: { 'verified lookups': { config: { verify: true } } },
   superpeer: { flooding: { config: { superpeers: 4, topology: 'ring', ttl: 3 } } },
   gossip: {
@@ -79,8 +85,7 @@ describe.each([...systems])('%s', (name, system) => {
       if (UNSTEADY.test(metric)) return [];
       // Without a fault, it times the start of the system.
       if (metric === 'convergence time') return withFault.isWarned || value < withFault.value / 2 ? [] : metric;
-      const isRight =
-        SYMPTOMS.test(metric) || REPAIRS.test(metric) ? value === 0 : value > 0 || withFault.value === undefined;
+      const isRight = SYMPTOMS.test(metric) || REPAIRS.test(metric) ? value === 0 : value > 0 || !withFault.value;
       return isRight ? [] : `${metric}: ${value}`;
     });
     expect(wrong).toEqual([]);
