@@ -162,8 +162,10 @@ function listDetections(run: Run, since = run.before.judged): Waits {
       startedAtUs <= sinceUs && trusts(state, Number(origin)) ? { sinceUs } : [],
     ),
   );
-  const abandoned = judged.expired.detections - since.expired.detections;
-  return { ended: durationsSince(since.detections, judged.detections), open, abandoned };
+  const ended = durationsSince(since.detections, judged.detections);
+  const expired = judged.expired.detections - since.expired.detections;
+  // An expiry also ends the trust in a dead peer. If it is the exception, `omissions.ts` only warns.
+  return { ended, open, abandoned: expired > ended.count ? expired : 0 };
 }
 
 function listMistakes({ judged, before }: Run): Waits {

@@ -18,7 +18,13 @@ const PERCENTS = [50, 90, 99, 100];
 const nameTimesTo = (percent: number) => [`time to ${percent}%`, `rounds to ${percent}%`];
 
 export function listOmissions(run: Run): readonly Symptom[] {
-  return [...findDeadUpdates(run), ...findExtinction(run), ...findUnstopped(run), ...findDeadEntries(run)];
+  return [
+    ...findDeadUpdates(run),
+    ...findExtinction(run),
+    ...findExpired(run),
+    ...findUnstopped(run),
+    ...findDeadEntries(run),
+  ];
 }
 
 function findDeadUpdates(run: Run): readonly Symptom[] {
@@ -40,6 +46,19 @@ function findExtinction({ judged }: Run): readonly Symptom[] {
   const evidence = 'All peers have stopped. An update counts as complete when the last peer that lacks it stops.';
   const metrics = PERCENTS.flatMap((percent) => [...nameTimesTo(percent), `reached ${percent}%`]);
   return judged.live === 0 ? [{ subject: 'no peer', evidence, metrics }] : [];
+}
+
+/** If expiry has taken most cases from the failure detector, its metrics have no value, and need no warning. */
+function findExpired({ judged: { expired, detections, falseSuspicions } }: Run): readonly Symptom[] {
+  const warn = (subject: string, missed: number, seen: number, metrics: readonly string[]) => {
+    if (missed === 0 || missed > seen) return [];
+    const evidence = `The metrics leave out ${formatNumber(missed)} of ${formatNumber(missed + seen)} ${subject}, because config.expiry deleted the entry first.`;
+    return [{ subject, evidence, remedy: 'Make config.expiry longer.', metrics: [subject, ...metrics] }];
+  };
+  return [
+    ...warn('detections', expired.detections, detections.count, ['mean detection time', 'longest detection time']),
+    ...warn('false suspicions', expired.falseSuspicions, falseSuspicions, ['false suspicion rate']),
+  ];
 }
 
 function findUnstopped(run: Run): readonly Symptom[] {

@@ -29,11 +29,14 @@ test('with the advised deadline, the time ends at the recovery that the warning 
 const rumor = (k: number) =>
   `config: { strategy: rumor, updates: once, expiry: never, t1: 1s, t2: 100ms, rumor: { k: ${k} } }`;
 const pushSum = (stop: string) => `config: { strategy: none, topology: line, pushSum: { every: 20ms, stop: ${stop} } }`;
+const detector = (expiry: string) =>
+  `variant: hardened, config: { t1: 2s, t2: 500ms, t4: 100ms, strategy: push-pull, suspicion: 8s, expiry: ${expiry} }, faults: { at: 5s, crash: any 2 }`;
 const FAST = 'config: { t1: 2s, t2: 500ms, strategy: push-pull }';
 
 test.each([
   ['time to 100%', 'died out', rumor(2), rumor(20)],
   ['rounds until the last stop', 'never stopped', pushSum('arrivals'), pushSum('rounds')],
+  ['mean detection time', 'deleted the entry', detector('8.7s'), detector('1m')],
   ['convergence time', 'forgotten the dead', `${FAST}, faults: { at: 9s, crash: n1 }`, FAST],
 ])('"%s" keeps its value, and says what it leaves out', (metric, words, partial, complete) => {
   const common = 'system: gossip, nodes: 6, duration: 20s, network: { latency: 1ms }';
