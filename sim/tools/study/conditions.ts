@@ -11,8 +11,11 @@ import { activeEndUs } from '../../scenario/cool-down.ts';
 import { asksForMetric, isInWindow, measuredTime } from '../../scenario/measured.ts';
 import type { Statistic } from '../../scenario/plan.ts';
 import { mayLimitBandwidth } from '../../scenario/plan-of.ts';
+import { listBrokenAfterFault } from './zero-times.ts';
 
 export interface RunConditions {
+  /** See `zero-times.ts`. */
+  readonly brokenAfterFault?: readonly string[];
   /** The number of processes at the start. */
   readonly initial: number;
   /** The mean number of live processes in the measured time, without the cool-down. */
@@ -45,6 +48,7 @@ export function readConditions(simulation: Simulation, initial: number): RunCond
     initial,
     live: live.length === 0 ? undefined : sumOf(live, Number) / live.length,
     operations: begun,
+    brokenAfterFault: listBrokenAfterFault(simulation),
     retransmitted: counters.retransmitted,
     // Without a fault, a host refuses only until its process has started.
     refused: lastDisturbanceUs === null ? 0 : counters.refused,

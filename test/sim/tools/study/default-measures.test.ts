@@ -78,3 +78,15 @@ test('a study explains a time of 0', () => {
   expect(listWarnings(runStudy(supernode, late, {}))).toContainEqual(explanation);
   expect(listWarnings(runStudy(supernode, SCENARIO, {}))).not.toContainEqual(explanation);
 });
+
+test.each([
+  ['crash: { nodes: node-1, restart: after 13s }', true],
+  ['pause: { nodes: node-1, for: 100ms }', false],
+])('after "%s", a time of 0 advises an earlier deadline only if that helps', (fault, helps) => {
+  const warn = (deadline: string) => {
+    const text = SCENARIO.replace('crash: node-1', fault).replace('14s of quiescence', deadline);
+    return listWarnings(runStudy(supernode, text, {})).join();
+  };
+  expect(warn('1s of 19s').includes('begin its deadline')).toBe(helps);
+  expect(warn('15s of 4s').includes('A time of 0')).toBe(!helps);
+});
