@@ -139,13 +139,14 @@ export function isExpired(entry: StoreEntry, { nowUs, config: { expiryUs, traits
 
 /**
  * Activity 5: receives one version of one origin. It keeps a newer one, and ignores an older one.
+ * @param putEntry lets a message with many entries avoid a copy of the store for each.
  */
-export function receive(state: PeerState, carried: AgedMetadata, ctx: GossipContext): PeerState {
+export function receive(state: PeerState, carried: AgedMetadata, ctx: GossipContext, putEntry = put): PeerState {
   const { metadata } = carried;
   if (metadata.origin === ctx.self) return state;
   const entry = find(state.store, metadata.origin);
   if (entry !== undefined && !isNewer(metadata, entry.metadata)) {
-    return isSame(metadata, entry.metadata) ? receiveAgain(state, entry, ctx) : state;
+    return isSame(metadata, entry.metadata) ? receiveAgain(state, entry, ctx, putEntry) : state;
   }
   const certificate = find(state.certificates, metadata.origin);
   if ((certificate !== undefined && !isNewer(metadata, certificate)) || hasExpired(carried, ctx)) {
@@ -153,7 +154,7 @@ export function receive(state: PeerState, carried: AgedMetadata, ctx: GossipCont
     return state;
   }
   if (entry === undefined) ctx.note({ kind: 'learned', ...stampOf(metadata) });
-  return adopt(state, carried, ctx);
+  return adopt(state, carried, ctx, putEntry);
 }
 
 /**
@@ -169,14 +170,17 @@ function hasExpired({ ageUs }: AgedMetadata, { config: { expiryUs, traits } }: G
  * The same version has arrived again. As described this refreshes the entry, even if the origin is
  * dead: the flaw of the zombie.
  */
-function receiveAgain(state: PeerState, entry: StoreEntry, ctx: GossipContext): PeerState {
+function receiveAgain(state: PeerState, entry: StoreEntry, ctx: GossipContext, putEntry: typeof put): PeerState {
   if (ctx.config.traits.ageTravels || entry.heardAtUs === ctx.nowUs) return state;
-  return { ...state, store: put(state.store, { ...entry, heardAtUs: ctx.nowUs }) };
+  return { ...state, store: putEntry(state.store, { ...entry, heardAtUs: ctx.nowUs }) };
 }
 
-function adopt(state: PeerState, carried: AgedMetadata, ctx: GossipContext): PeerState {
+function adopt(state: PeerState, carried: AgedMetadata, ctx: GossipContext, putEntry: typeof put): PeerState {
   const entry = toEntry(carried, ctx.nowUs);
-  const adopted = { ...state, store: put(state.store, entry), certificates: without(state.certificates, entry.origin) };
+  const store = putEntry(state.store, entry);
+  const certificates = without(state.certificates, entry.origin);
+  const isInPlace = store === state.store && certificates === state.certificates;
+  const adopted = isInPlace ? state : { ...state, store, certificates };
   return onAdopted(state, adopted, entry.metadata, ctx);
 }
 

@@ -11,7 +11,7 @@
  * each cycle, even when all peers act at the same time.
  */
 import type { Address, OfKind } from '../../../sim/protocol.ts';
-import { find } from '../by-origin.ts';
+import { createBatchPut, find } from '../by-origin.ts';
 import { receive } from '../gossip.ts';
 import type { GossipMessage } from '../messages.ts';
 import { type AgedMetadata, isNewer, type Stamp, stampOf, UNPUBLISHED } from '../metadata.ts';
@@ -61,7 +61,8 @@ function sendEntries(state: PeerState, to: Address, carried: readonly AgedMetada
 }
 
 export function receiveEntries(state: PeerState, carried: readonly AgedMetadata[], ctx: GossipContext): PeerState {
-  return carried.reduce((next, one) => receive(next, one, ctx), state);
+  const putEntry = createBatchPut();
+  return carried.reduce((next, one) => receive(next, one, ctx, putEntry), state);
 }
 
 /** The wanted part of what this peer held before the present instant, its own metadata included. */

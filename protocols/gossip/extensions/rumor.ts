@@ -20,15 +20,15 @@
  *   it the same rumor in one cycle were both useful.
  * - A peer that is infected in one cycle spreads the rumor from the next cycle on.
  */
-import type { Address } from '../../../sim/protocol.ts';
+import { type Address, groupBy } from '../../../sim/protocol.ts';
 import { find } from '../by-origin.ts';
-import { receive } from '../gossip.ts';
 import type { Feedback, GossipMessage } from '../messages.ts';
 import { type AgedMetadata, isNewer, isSame, type Metadata } from '../metadata.ts';
 import { drawPartners } from '../partners.ts';
 import { carryOrigin, sendTo, sendToEach } from '../sending.ts';
 import type { HotRumor, PeerState } from '../state.ts';
 import type { GossipContext } from '../types.ts';
+import { receiveEntries } from './anti-entropy.ts';
 import { endCycle, hearAgain, recordContact } from './hot-rumors.ts';
 
 type Rumors = Extract<GossipMessage, { kind: 'rumors' }>;
@@ -60,7 +60,7 @@ export function receiveRumors(state: PeerState, from: Address, rumors: Rumors, c
   if (ctx.config.rumor.response === 'heard') {
     for (const { metadata } of rumors.carried) next = withHot(next, hearAgain(next.hot, metadata, ctx));
   }
-  for (const carried of rumors.carried) next = receive(next, carried, ctx);
+  next = receiveEntries(next, rumors.carried, ctx);
   return rumors.pull ? answerPull(next, from, rumors.carried, ctx) : next;
 }
 
@@ -89,8 +89,9 @@ export function answerPull(
   if (spread.length === 0) return state;
   let { hot } = state;
   const news: HotRumor[] = [];
+  const byOrigin = groupBy(received, ({ metadata }) => metadata.origin);
   for (const rumor of spread) {
-    const isKnown = received.some(({ metadata }) => metadata.origin === rumor.origin && isSame(metadata, rumor));
+    const isKnown = byOrigin.get(rumor.origin)?.some(({ metadata }) => isSame(metadata, rumor));
     if (isKnown) hot = recordContact(hot, rumor.origin, false);
     else news.push(rumor);
   }

@@ -11,17 +11,20 @@ export interface Sequence<T> {
   readonly length: number;
   readonly levels: number;
   readonly root: Node<T>;
+  /** @internal In the first `length` elements, these fields override those in the tree. */
+  readonly prefix: { readonly length: number; readonly fields: object };
 }
 
 type Node<T> = readonly T[] | readonly Node<T>[];
 
-export const EMPTY_SEQUENCE: Sequence<never> = { length: 0, levels: 0, root: [] };
+export const EMPTY_SEQUENCE: Sequence<never> = { length: 0, levels: 0, root: [], prefix: { length: 0, fields: {} } };
 
 /** @param index from 0 to length − 1. */
-export function at<T>({ levels, root }: Sequence<T>, index: number): T {
+export function at<T>({ levels, root, prefix }: Sequence<T>, index: number): T {
   let node = root;
   for (let level = levels; level > 0; level--) node = node[slot(index, level)] as Node<T>;
-  return node[slot(index, 0)] as T;
+  const element = node[slot(index, 0)] as T;
+  return index < prefix.length ? Object.assign({ ...element } as T & object, prefix.fields) : element;
 }
 
 /** The last element, or undefined. */
@@ -29,26 +32,34 @@ export function last<T>(sequence: Sequence<T>): T | undefined {
   return sequence.length === 0 ? undefined : at(sequence, sequence.length - 1);
 }
 
-export function append<T>({ length, levels, root }: Sequence<T>, element: T): Sequence<T> {
+export function append<T>({ length, levels, root, prefix }: Sequence<T>, element: T): Sequence<T> {
   const isFull = length === capacity(levels);
   const grown = isFull ? { levels: levels + 1, root: [root] as Node<T> } : { levels, root };
   return {
     length: length + 1,
     levels: grown.levels,
     root: mapNode(grown.root, grown.levels, length, length + 1, () => element),
+    prefix,
   };
 }
 
 type Change<T> = (element: T, index: number) => T;
 
 /** Changes the elements from `start` to `end` − 1, which must exist. Each node is copied only once. */
-export function mapRange<T>(
-  { length, levels, root }: Sequence<T>,
-  start: number,
-  end: number,
-  change: Change<T>,
-): Sequence<T> {
-  return { length, levels, root: mapNode(root, levels, start, end, change) };
+export function mapRange<T>(sequence: Sequence<T>, start: number, end: number, change: Change<T>): Sequence<T> {
+  const { length, levels, root, prefix } = sequence;
+  if (start >= prefix.length) return { length, levels, root: mapNode(root, levels, start, end, change), prefix };
+  // The prefix now ends at `start`, so the tree must get the fields of its other elements.
+  const written = mapNode(root, levels, start, prefix.length, (_, index) => at(sequence, index));
+  return mapRange({ length, levels, root: written, prefix: { ...prefix, length: start } }, start, end, change);
+}
+
+/**
+ * Sets fields of the first `count` elements in constant time. This replaces the previous prefix, so
+ * it must cover all elements and fields of that one.
+ */
+export function assignPrefix<T>({ length, levels, root }: Sequence<T>, count: number, fields: Partial<T>): Sequence<T> {
+  return { length, levels, root, prefix: { length: count, fields } };
 }
 
 export function toArray<T>(sequence: Sequence<T>): readonly T[] {

@@ -6,7 +6,7 @@
 import { type Address, SECOND } from '../../../sim/protocol.ts';
 import { get, set } from '../../common/trie.ts';
 import type { GossipWorld } from '../types.ts';
-import { type Delivery, type OriginHistory, type Reaction, reachedAfterUs } from './ground-truth.ts';
+import { type AllFields, type Delivery, type OriginHistory, type Reaction, reachedAfterUs } from './ground-truth.ts';
 import { at } from './sequence.ts';
 import type { JudgeState } from './state.ts';
 
@@ -38,7 +38,7 @@ export function recordDelivery(truth: OriginHistory, from: Address, to: Address,
   if (world.size > MAX_TRACED_PEERS) return truth;
   const { made, ownIndex, firstOfLife, firstWithNames, traced, lastDelivery: previous, lastReaction } = truth;
   const lastDelivery = { from, to, atUs: world.nowUs, previous };
-  return { made, ownIndex, firstOfLife, firstWithNames, traced, lastDelivery, lastReaction };
+  return { made, ownIndex, firstOfLife, firstWithNames, traced, lastDelivery, lastReaction } satisfies AllFields;
 }
 
 export function recordReaction(

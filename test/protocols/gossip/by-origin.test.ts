@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { find, findMissing, put, retain, without } from '../../../protocols/gossip/by-origin.ts';
+import { createBatchPut, find, findMissing, put, retain, without } from '../../../protocols/gossip/by-origin.ts';
 import { deepFreeze } from '../../../sim/engine/processes/freeze.ts';
 import { fc, test as property } from '../../support/property.ts';
 
@@ -39,4 +39,11 @@ property.prop([fc.array(fc.boolean())])('the missing elements are those that a p
   const table = isKept.map((_, origin) => ({ origin }));
   const part = table.filter(({ origin }) => isKept[origin]);
   expect(findMissing(part, table)).toEqual(table.filter(({ origin }) => !isKept[origin]));
+});
+
+const rows = fc.array(fc.record({ origin: fc.nat(8), value: fc.nat() }));
+
+// A user's modification may leave the table unsorted, and its recordings must still replay.
+property.prop([rows, rows])('a batch equals single puts, and leaves the first table unchanged', (table, changes) => {
+  expect(changes.reduce(createBatchPut(), deepFreeze(table))).toEqual(changes.reduce(put, table));
 });

@@ -4,11 +4,13 @@ import { describe, expect } from 'vitest';
 import { entriesOf, get } from '../../../../protocols/common/trie.ts';
 import { gossip } from '../../../../protocols/gossip/index.ts';
 import {
+  addVersion,
   countOlderHolders,
   EMPTY_HISTORY,
   findVersionIndex,
-  holdersByIndex,
   MILESTONES,
+  moveHolder,
+  refreshMilestones,
 } from '../../../../protocols/gossip/judge/ground-truth.ts';
 import { toArray } from '../../../../protocols/gossip/judge/sequence.ts';
 import type { JudgeState } from '../../../../protocols/gossip/judge/state.ts';
@@ -147,6 +149,46 @@ test.prop(
   }
 });
 
+const versionOf = (version: number): Metadata => ({ origin: 0, incarnation: 1, version, files: [] });
+const step = fc.tuple(fc.constantFrom('publish', 'hold', 'drop', 'stop or start'), fc.nat(3), fc.nat(4));
+
+test.prop([fc.array(step, { minLength: 60, maxLength: 120 })])('old versions stay exact under churn', (steps) => {
+  const peers = Array.from({ length: 4 }, () => ({ held: -1, known: -1, startedAtUs: 0, isUp: true }));
+  const model: { madeAtUs: number; reached: number; arrivals: number; milestonesUs: number[] }[] = [];
+  let truth = EMPTY_HISTORY;
+  steps.forEach(([kind, who, behind], nowUs) => {
+    const peer = peers[who];
+    if (kind === 'stop or start') Object.assign(peer, { isUp: !peer.isUp, startedAtUs: nowUs, known: -1 });
+    const live = 1 + peers.filter(({ isUp }) => isUp).length;
+    if (kind === 'publish') {
+      truth = addVersion(truth, versionOf(model.length), 1, { nowUs, live });
+      model.push({ madeAtUs: nowUs, reached: 0, arrivals: 0, milestonesUs: [] });
+    } else {
+      const to = kind === 'hold' && peer.isUp ? Math.max(-1, model.length - 1 - behind) : -1;
+      truth = moveHolder(truth, { ...peer, from: peer.held, to, nowUs, live });
+      if (kind === 'stop or start') truth = refreshMilestones(truth, nowUs, live);
+      for (const one of model.slice(peer.known + 1, to + 1)) if (one.madeAtUs >= peer.startedAtUs) one.arrivals++;
+      Object.assign(peer, { held: to, known: Math.max(peer.known, to) });
+    }
+    model.forEach((one, index) => {
+      one.reached = 1 + peers.filter(({ held }) => held >= index).length;
+      while ((100 * one.reached) / live >= MILESTONES[one.milestonesUs.length])
+        one.milestonesUs.push(nowUs - one.madeAtUs);
+    });
+  });
+  expect(toArray(truth.made)).toMatchObject(model);
+});
+
+test('a restart rewrites only the latest of many versions', () => {
+  const move = { nowUs: 1, live: 2, startedAtUs: 1, known: -1 };
+  let before = EMPTY_HISTORY;
+  for (let i = 0; i < 500; i++) before = addVersion(before, versionOf(i), 1, { nowUs: 0, live: 2 });
+  before = moveHolder(before, { ...move, from: -1, to: 499 });
+  const after = moveHolder(moveHolder(before, { ...move, from: 499, to: -1 }), { ...move, from: -1, to: 499 });
+  const kept = new Set(before.made.root.flat(Infinity));
+  expect(after.made.root.flat(Infinity).filter((record) => !kept.has(record)).length).toBeLessThan(10);
+});
+
 describe('the spread of a version', () => {
   test('counts each peer once, if it was there when the version was made', () => {
     const fixture = new JudgeFixture({}, { nodes: 4 }).at(1).restart(2).publish(0).at(2).restart(3);
@@ -174,10 +216,8 @@ describe('the spread of a version', () => {
   test('has the holders of each version, without the origin', () => {
     const fixture = new JudgeFixture({}, { nodes: 5 }).publish(0).tell(0, 1, 2).publish(0).publish(0).tell(0, 3);
     const older = () => [-1, 0, 1, 2, 3].map((index) => countOlderHolders(fixture.truthOf(0), index));
-    expect(holdersByIndex(fixture.truthOf(0))).toEqual([2, 0, 1]);
     expect(older()).toEqual([0, 0, 2, 2, 3]);
     fixture.stop(0).stop(1);
-    expect(holdersByIndex(fixture.truthOf(0))).toEqual([1, 0, 1]);
     expect(older()).toEqual([0, 0, 1, 1, 2]);
     expect(countOlderHolders(EMPTY_HISTORY, 1)).toBe(0);
     expect(countOlderHolders(new JudgeFixture().publish(0).tell(0, 1).truthOf(0), 1)).toBe(1);
@@ -197,6 +237,6 @@ describe('the spread of a version', () => {
     const fixture = new JudgeFixture();
     fixture.judged = gossip.judge.init(world);
     expect(fixture.truthOf(0).ownIndex).toBe(0);
-    expect(holdersByIndex(fixture.truthOf(0))).toEqual([1]);
+    expect(countOlderHolders(fixture.truthOf(0), 1)).toBe(1);
   });
 });
