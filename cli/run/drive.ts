@@ -2,6 +2,7 @@
 
 import { withRunErrors } from '../../platform/process/run-errors.ts';
 import type { ProtocolTypes, Simulation } from '../../sim/index.ts';
+import { type SearchListener, watchSearches } from '../../sim/linearizability/search.ts';
 import type { Recorder } from '../../sim/recording/recorder.ts';
 import type { RunPosition } from '../shell/progress.ts';
 import { type EndSignal, type Shell, withSignalHandler } from '../shell/shell.ts';
@@ -10,6 +11,7 @@ export interface DriveOptions {
   /** Virtual time to stop at. */
   readonly limitUs: number;
   readonly onTick: (position: RunPosition) => void;
+  readonly onSearch?: SearchListener | undefined;
   /** The scenario's file, for messages. */
   readonly file: string;
   /** Plays the run in place of the simulation's own `runUntil`, to record it. */
@@ -24,14 +26,14 @@ const MAX_SLICE = 32;
 /** Plays to the limit or until a signal, and returns the signal or null. Finishes each batch. */
 export async function drive<P extends ProtocolTypes>(
   simulation: Simulation<P>,
-  { limitUs, onTick, file, player = null }: DriveOptions,
+  { limitUs, onTick, onSearch, file, player = null }: DriveOptions,
   shell: Shell,
 ): Promise<EndSignal | null> {
   const play = (count: number) => (player === null ? simulation.runUntil(limitUs, count) : player.play(limitUs, count));
   let isOver = false;
   const signal = await withSignalHandler(shell, async (goesOn) => {
     for (;;) {
-      isOver = withRunErrors(simulation, file, () => playBatch(play, shell));
+      isOver = withRunErrors(simulation, file, () => watchSearches(onSearch, () => playBatch(play, shell)));
       await shell.turn();
       if (isOver || !goesOn()) return;
       onTick(simulation);

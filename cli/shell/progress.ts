@@ -24,12 +24,17 @@ export class Progress {
     this.line.show(() => progressLine(reached, this.limitUs, this.line.elapsedMs));
   }
 
+  /** Virtual time stands still during a linearizability check, which may take many seconds. */
+  readonly onSearch = (steps: number, budget: number): void => {
+    this.line.show(() => `Checking linearizability: step ${formatNumber(steps)} of at most ${formatNumber(budget)}`);
+  };
+
   /** Replaces the progress line with the total time. */
   finish(reached: RunPosition): void {
     this.line.leave(costLine(reached, this.line.elapsedMs));
   }
 
-  /** Removes the progress line, before an error message. */
+  /** Removes the progress line, before the report or an error message. */
   clear(): void {
     this.line.leave();
   }

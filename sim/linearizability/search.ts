@@ -43,6 +43,26 @@ interface Frame<State> {
   readonly pick: number;
 }
 
+/** Hears how many steps a long search has taken, and how many it may take. */
+export type SearchListener = (steps: number, budget: number) => void;
+
+const STEPS_PER_REPORT = 10_000;
+let listener: SearchListener | undefined;
+
+/**
+ * Reports the long searches during `act`, for a progress line. They run inside judges and metrics,
+ * which are pure functions and have no parameter for that.
+ */
+export function watchSearches<T>(onSearch: SearchListener | undefined, act: () => T): T {
+  const outer = listener;
+  listener = onSearch;
+  try {
+    return act();
+  } finally {
+    listener = outer;
+  }
+}
+
 /**
  * An order of all completed operations, and of some others, that explains the outcomes.
  * @param from the object's state before the history.
@@ -95,6 +115,7 @@ export function findOrder<State, Operation, Outcome>(
     }
     if (steps >= budget) return { kind: 'undecided', steps };
     steps++;
+    if (steps % STEPS_PER_REPORT === 0) listener?.(steps, budget);
     const choice = frame.next++;
     const pick = candidates[choice];
     const node = states.step(frame.node, indexOf(pick));
@@ -125,10 +146,13 @@ function nextCandidates<Operation, Outcome>(
 ): number[] {
   const candidates: number[] = [];
   let firstEnd = Number.POSITIVE_INFINITY;
-  for (let i = taken; i < completed.length; i++) {
+  for (let i = taken, nextEarly = 0; i < completed.length; i++) {
     const { start, end } = history[completed[i]];
     if (start > firstEnd) break;
-    if (early.includes(i)) continue;
+    if (nextEarly < early.length && early[nextEarly] === i) {
+      nextEarly++;
+      continue;
+    }
     candidates.push(i);
     firstEnd = Math.min(firstEnd, end!);
   }
