@@ -1,15 +1,16 @@
 /**
  * `npm run bench -- growth`: what a run costs with ten times the nodes, the duration, the files or
- * the request rate. All properties are watched, so that a judge or a property whose cost grows with
- * the run shows here.
+ * the request rate, and with two sizes enlarged at once. All properties are watched, so that a judge
+ * or a property whose cost grows with the run shows here.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { systems } from '../protocols/registry.ts';
-import { measureInTurn, medianMetric, type Series } from './compare.ts';
+import { compareMetric, measureInTurn, medianMetric, type Series } from './compare.ts';
 import { ROOT } from './installation.ts';
-import type { Sample } from './measure.ts';
+import { measureCommand, type Sample, type Setup } from './measure.ts';
+import { toOverrides } from './rows.ts';
 
 /** The variant that is closest to its description, and the hardened one. */
 const VARIANTS = {
@@ -37,7 +38,7 @@ const WITH_FILES: Record<string, (files: number) => readonly string[]> = {
 /** Its time is subtracted: the start of Node, loading, and the report. */
 const EMPTY_RUN = ['duration=1ms', 'workload=[]'];
 
-/** Runs a scenario with these settings. The sample's `work` begins with the number of events. */
+/** Runs a scenario with these settings. */
 type Run = (file: string, settings: readonly string[]) => Promise<Sample>;
 
 /** Yields the lines of a Markdown table. */
@@ -46,12 +47,25 @@ export type GrowthTable = (run: Run, rounds: number) => AsyncIterable<string>;
 export const GROWTH = [
   {
     name: 'growth',
-    description: 'each system with ten times the nodes, the duration, the files and the request rate',
-    tables: [measureSizes, measureLoads],
+    description: 'each system with ten times the nodes, the duration, the files and the request rate; and pairs',
+    tables: [measureSizes, measureLoads, measurePairs],
     onRequest: true,
   },
   { name: 'growth-load', description: 'only the files and the request rate', tables: [measureLoads], onRequest: true },
+  {
+    name: 'growth-pairs',
+    description: 'only the pairs: two sizes, each four times as large',
+    tables: [measurePairs],
+    onRequest: true,
+  },
 ] as const;
+
+export async function measureGrowthRun(file: string, settings: readonly string[], setup: Setup): Promise<Sample> {
+  const { metrics, stdout } = await measureCommand([file, '--json', ...toOverrides(settings)], setup);
+  const { run, messages } = JSON.parse(stdout);
+  const counts = { events: run.events, messages: messages.sent, bytes: messages.bytes };
+  return { metrics: { ...metrics, ...counts }, work: run.fingerprint };
+}
 
 const formatLine = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
 const toPath = (system: string) => join(ROOT, `bench/scenarios/growth/${system}.yaml`);
@@ -80,6 +94,32 @@ async function* measureLoads(run: Run, rounds: number): AsyncIterable<string> {
   }
 }
 
+/**
+ * A cost such as restarts × versions stays hidden while only one of its factors grows. If the time
+ * grows faster than both the messages and their bytes, the simulator is at fault: profile that run.
+ */
+async function* measurePairs(run: Run, rounds: number): AsyncIterable<string> {
+  yield* formatHead(['4 × each of', 'seconds', 'time', 'messages', 'bytes']);
+  const churn = (length: string) =>
+    `churn={ sessions: { length: { exponential: ${length} }, downtime: 5s, crashes: 50% } }`;
+  for (const [system, [, variant]] of Object.entries(VARIANTS)) {
+    const usual = [multiplyRates(system, 2), churn('4m'), 'measure.metrics=[bytes sent]'];
+    const pairs = {
+      'rate and duration': [multiplyRates(system, 8), 'duration=12m'],
+      'nodes and rate': ['nodes=80', multiplyRates(system, 8)],
+      'churn and duration': [churn('1m'), 'duration=12m'],
+    };
+    const settings = [EMPTY_RUN, usual, ...Object.values(pairs).map((pair) => [...usual, ...pair])];
+    const [empty, first, ...larger] = await measureInTurn(listContenders(run, system, variant, settings), rounds);
+    for (const [index, name] of Object.keys(pairs).entries()) {
+      const seconds = netSeconds(larger[index], empty);
+      const traffic = ['messages', 'bytes'].map((metric) => compareMetric(larger[index], first, metric).median);
+      const factors = [seconds / netSeconds(first, empty), ...traffic].map((factor) => `${factor.toFixed(1)} ×`);
+      yield formatLine([`${system}, ${variant}`, name, seconds.toFixed(1), ...factors]);
+    }
+  }
+}
+
 function listContenders(run: Run, system: string, variant: string, settings: readonly (readonly string[])[]) {
   const expect = Object.keys(systems.get(system)!.properties).map((name) => ({ [name]: 'always' }));
   const common = [`variant=${variant}`, `expect=${JSON.stringify(expect)}`];
@@ -100,7 +140,7 @@ function netSeconds(series: Series, empty: Series): number {
 }
 
 function formatCost(size: Series, empty: Series): readonly string[] {
-  const [events] = size.samples[0].work.split(' ');
-  const eventUs = (1e6 * netSeconds(size, empty)) / Number(events.replaceAll(',', ''));
-  return [events, eventUs.toFixed(0), medianMetric(size, 'MiB').toFixed(0)];
+  const { events } = size.samples[0].metrics;
+  const eventUs = (1e6 * netSeconds(size, empty)) / events;
+  return [events.toLocaleString('en'), eventUs.toFixed(0), medianMetric(size, 'MiB').toFixed(0)];
 }

@@ -6,10 +6,10 @@ import { join, resolve } from 'node:path';
 import { InvalidArgumentError, Option, program } from '@commander-js/extra-typings';
 import { measurePeerSim } from './baselines.ts';
 import { type Contender, describeDifferentWork, measureInTurn } from './compare.ts';
-import { GROWTH, type GrowthTable } from './growth.ts';
+import { GROWTH, type GrowthTable, measureGrowthRun } from './growth.ts';
 import { execute, findCommit, type Installation, install, ROOT, STARTS } from './installation.ts';
 import type { Sample, Setup } from './measure.ts';
-import { ROWS, type Row, run, toOverrides } from './rows.ts';
+import { ROWS, type Row, run } from './rows.ts';
 import { formatTable } from './table.ts';
 
 const WRONG_INPUT = 2;
@@ -73,7 +73,7 @@ async function measureRow({ measure, warmUp = [], baseline, inPeerSim }: Row): P
 
 async function printGrowth(tables: readonly GrowthTable[], installation: Installation): Promise<void> {
   const runScenario = (file: string, settings: readonly string[]) =>
-    withSetup(installation, (setup) => run(file)(setup, toOverrides(settings)));
+    withSetup(installation, (setup) => measureGrowthRun(file, settings, setup));
   await withSetup(installation, (setup) => run('chord-ring')(setup, []));
   for (const measureTable of tables) {
     console.log(`\n${installation.name}:`);
