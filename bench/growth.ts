@@ -103,7 +103,7 @@ async function* measurePairs(run: Run, rounds: number): AsyncIterable<string> {
   const churn = (length: string) =>
     `churn={ sessions: { length: { exponential: ${length} }, downtime: 5s, crashes: 50% } }`;
   for (const [system, [, variant]] of Object.entries(VARIANTS)) {
-    const usual = [multiplyRates(system, 2), churn('4m'), 'measure.metrics=[bytes sent]'];
+    const usual = [multiplyRates(system, 2), churn('4m'), 'measure.metrics=[bytes sent per node]'];
     const pairs = {
       'rate and duration': [multiplyRates(system, 8), 'duration=12m'],
       'nodes and rate': ['nodes=80', multiplyRates(system, 8)],

@@ -86,14 +86,14 @@ export function findOrder<State, Operation, Outcome>(
   const optionalInstants = optional.map((index) => history[index].guess ?? Number.MAX_VALUE);
   const indexOf = (pick: number) => (pick >= 0 ? completed[pick] : optional[-1 - pick]);
   const instantOf = (pick: number) => (pick >= 0 ? instants[pick] : optionalInstants[-1 - pick]);
+  const byInstant = (a: number, b: number) => instantOf(a) - instantOf(b);
   const states = new KnownStates(model, history);
   const positions = new Map<string, Position<State>>();
   function findPosition({ taken, early, added }: Prefix): Position<State> {
     const key = `${taken};${early.join()};${added.join()}`;
     const known = positions.get(key);
     if (known !== undefined) return known;
-    const candidates = nextCandidates(history, completed, optional, taken, early, added);
-    candidates.sort((a, b) => instantOf(a) - instantOf(b));
+    const candidates = nextCandidates(history, completed, optional, taken, early, added).toSorted(byInstant);
     const position = { taken, early, added, candidates, successors: [], failed: null };
     positions.set(key, position);
     return position;

@@ -3,8 +3,10 @@ import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { runProgram } from '../../../cli/program.ts';
 import { SimulationError, type System } from '../../../sim/index.ts';
+import { checkLinearizability } from '../../../sim/linearizability/linearizability.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import type { Report } from '../../../sim/report/report.ts';
+import { register, tangle } from '../../sim/linearizability/register.ts';
 import { inShell, type Setting, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 import { readTrace } from '../../support/sim/trace-reader.ts';
@@ -196,8 +198,9 @@ describe('with a small scenario', () => {
     'long.yaml': FEW.replace('3s', '4m'),
   });
   const ON_TERMINAL = { env, isTerminal: true, tickMs: 100 };
+  const markRedraws = (err: string) => err.replaceAll('\r\u001b[K', '<cleared>').replace(/\r.*?\[K/g, '<drawn>');
   const progressOf = async (line: string, setting: Setting = ON_TERMINAL) =>
-    (await sim(line.split(' '), setting)).err.replaceAll('\r\u001b[K', '<cleared>').replace(/\r.*?\[K/g, '<drawn>');
+    markRedraws((await sim(line.split(' '), setting)).err);
 
   test.each([
     ['--strict', ['strict=true']],
@@ -235,6 +238,22 @@ describe('with a small scenario', () => {
       ['long.yaml few.yaml --quiet', /^$/],
     ])('of %s', async (line, shown) => {
       expect(await progressOf(line)).toMatch(shown);
+    });
+
+    test.each([
+      ['gauges', /^(<drawn>)+<cleared>3s of virtual time/],
+      ['summary', /\n(<drawn>)+<cleared>$/],
+    ])('goes on during a long linearizability check in the %s', async (part, shown) => {
+      const measure = vi
+        .fn(() => ({}))
+        .mockImplementationOnce(() => {
+          checkLinearizability(register(), tangle(12), { budget: 10_000 });
+          return {};
+        });
+      const systems = customGreeters(() => undefined, { [part]: measure });
+      const { err } = await sim(['few.yaml', '--json'], { ...ON_TERMINAL, systems });
+      expect(err).toContain('Checking linearizability: step 10,000 of at most 10,000');
+      expect(markRedraws(err)).toMatch(shown);
     });
 
     test('is removed before the message of an error', async () => {
