@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { arrangeScene } from '../../../session/picture/arrange.ts';
+import { overlaps } from '../../../session/picture/collisions.ts';
 import { plainText } from '../../../session/picture/legend.ts';
 import { placeFlights } from '../../../session/picture/messages.ts';
 import { nameActors, placeStepLabels } from '../../../session/picture/step-labels.ts';
@@ -24,6 +25,35 @@ it.each([40, 90])('a message in flight has its words beside it, inside a picture
   expect(layout.boxOf(labels[0]).left).toBeGreaterThanOrEqual(0);
   expect(Math.abs(labels[0].y - placed[0].y)).toBeLessThan(3);
 });
+
+it.each(['textbook/flood-grid', 'textbook/flood-tree', 'demo/superpeer', 'demo/chord'])(
+  'in %s, the words of a message never hide the label of its sender',
+  (name) => {
+    const run = openScenario(name);
+    const hidden: string[] = [];
+    let checked = 0;
+    for (let presses = 0; presses < 12; presses++) {
+      run.press(')');
+      const { scene, flights } = run.view();
+      const viewport = { width: 65, height: 51, isTerminal: false, widthOf: ({ length }) => length };
+      const layout = arrangeScene({ ...scene, marks: nameActors(scene) }, viewport);
+      for (const flight of flights) {
+        const steps = scene.steps.filter(({ sequence }) => sequence === flight.sequence);
+        const sender = layout.findNode(flight.from)?.node.label;
+        const texts = layout.texts.filter(({ words }) => `${plainText(words)} `.startsWith(`${sender} `));
+        for (const share of [0, 0.1, 0.3, 0.6]) {
+          const nowUs = flight.sentAtUs + share * (flight.arrivesAtUs - flight.sentAtUs);
+          for (const label of placeStepLabels(steps, placeFlights([flight], scene, nowUs, layout), layout, String)) {
+            checked += texts.length;
+            if (texts.some((text) => overlaps(layout.boxOf(text), layout.boxOf(label)))) hidden.push(sender);
+          }
+        }
+      }
+    }
+    expect(checked).toBeGreaterThan(0);
+    expect(hidden).toEqual([]);
+  },
+);
 
 it.each(['ring', 'circle', 'graph', 'columns'])('a crowded %s names the holders and both ends of the step', (form) => {
   const marks = times(30, (i) =>
