@@ -6,7 +6,7 @@ import { SECOND } from '../../sim/base/time.ts';
 import type { Address, Kinded, OperationRecord, Plan } from '../../sim/index.ts';
 import { withCoolDown } from '../../sim/scenario/cool-down.ts';
 import type { Fact, FactOf } from '../../sim/steps/recorder.ts';
-import { describeJoin } from '../playback/event-markers.ts';
+import { nameTargets } from '../playback/event-markers.ts';
 import type { LogEntry } from '../playback/log-entry.ts';
 import { Player } from '../playback/player.ts';
 import type { Injection } from '../playback/timeline.ts';
@@ -81,7 +81,7 @@ export class Scout {
       isInjected: moment.injections > position.injections,
       entries,
       begun: facts.flatMap((fact) => (fact.what === 'began' ? fact.record : [])),
-      cause: fault ? describeCause({ ...fault, ...describeJoin(fault, simulation.world) }, moment.timeUs) : null,
+      cause: fault ? describeCause({ ...fault, ...nameTargets(fault, simulation.world) }, moment.timeUs) : null,
       change,
     };
   }

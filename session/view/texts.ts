@@ -62,7 +62,7 @@ export class Texts {
   marker(marker: EventMarker): string {
     switch (marker.kind) {
       case 'fault':
-        return marker.joined ?? marker.label;
+        return marker.named ?? marker.label;
       case 'violated':
         return marker.meaning === 'allowed' ? `${marker.label} ${notTrueText(marker)}` : `${marker.label} violated`;
       case 'restored':

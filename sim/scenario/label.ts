@@ -10,6 +10,8 @@ export interface ActionDetail {
   readonly kind: Action['kind'];
   /** Whom it concerns, if it names just one process, host or role. */
   readonly target?: string;
+  /** @internal The addresses that it hit, if it drew them or named only their hosts. */
+  readonly victims?: readonly number[];
   /** For a fault that has fired at a message: the kind of that message. */
   readonly messageKind?: string;
   /** For churn: the label without its prefix. */

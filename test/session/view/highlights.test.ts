@@ -52,3 +52,9 @@ test('at a bookmark, the change that follows it at the same event is not listed 
     listHighlights(act({ kind: 'goToBookmark', index }).view).some(({ kind }) => kind === 'fault');
   expect([0, 1].map(listsCrash)).toEqual([false, true]);
 });
+
+test.each(['crash', 'pause', 'crashHost'])('"%s: any 1" names the process that it has drawn', (kind) => {
+  const view = viewAt(`${QUIET}faults: { at: 1s, ${kind}: any 1 }`, 2);
+  const victim = view.peers.find(({ status }) => status !== 'up');
+  expect(highlightText(listHighlights(view)[0], view)).toContain(`any 1 (${victim.name})`);
+});
