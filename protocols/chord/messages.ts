@@ -279,7 +279,7 @@ export const MESSAGES: MessageTable<Message> = {
   successorFound: foundMessage('lookups'),
   nextHop: nextHop('lookups'),
   nextHopIs: nextHopIs('lookups'),
-  notMember: plain('lookups'),
+  notMember: { ...plain('lookups'), isRefusal: true },
 
   findFinger: findMessage('maintenance'),
   fingerFound: foundMessage('maintenance'),
@@ -331,14 +331,15 @@ export const MESSAGES: MessageTable<Message> = {
     bytes: ({ contentBytes = 0 }) => HEADER + FILE + contentBytes,
     text: ({ file }) => `file ${file.name}`,
   },
-  noFile: plain('files'),
+  noFile: { ...plain('files'), isRefusal: true },
   size: { purpose: 'files', bytes: HEADER + 8, text: ({ bytes }) => `size: ${counted(bytes, 'byte')}` },
   isLeaving: {
     purpose: 'files',
+    isRefusal: true,
     bytes: ({ successors }) => HEADER + PEER * successors.length,
     text: () => 'is leaving',
   },
-  elsewhere: peerMessage('files'),
+  elsewhere: { ...peerMessage('files'), isRefusal: true },
 };
 
 // Tags

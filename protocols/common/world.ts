@@ -62,6 +62,12 @@ export function namesOf<P extends ProtocolTypes>(addresses: readonly Address[], 
   return formatNames(addresses.map((address) => nameOf(address, world)));
 }
 
+/** Whether a request and its reply would get through now: both processes run, and no partition is between them. */
+export function canTalk<P extends ProtocolTypes>(a: Address, b: Address, world: World<P>): boolean {
+  const areUp = world.process(a).status === 'up' && world.process(b).status === 'up';
+  return areUp && world.reachable(a, b) && world.reachable(b, a);
+}
+
 export function violation(message: string, processes: readonly Address[] = []): Violation {
   return { message, processes };
 }

@@ -100,7 +100,7 @@ export const MESSAGES: MessageTable<GossipMessage> = {
     text: ({ carried }, nameOf) => `keep ${carriedText(carried, nameOf)}`,
   },
   written: { purpose: 'quorum writes', bytes: HEADER, text: () => 'done' },
-  diskFull: { purpose: 'quorum writes', bytes: HEADER, text: () => 'the disk is full' },
+  diskFull: { purpose: 'quorum writes', isRefusal: true, bytes: HEADER, text: () => 'the disk is full' },
   share: {
     purpose: 'push-sum',
     bytes: HEADER + 2 * FRACTION,

@@ -173,6 +173,7 @@ export const MESSAGES: MessageTable<Message> = {
   poll: { purpose: 'operations', bytes: ENVELOPE, text: () => 'is the response ready?' },
   unavailable: {
     purpose: 'operations',
+    isRefusal: true,
     bytes: ENVELOPE,
     text: ({ executed, cause }) =>
       `${cause === undefined ? 'unavailable' : CAUSES[cause]}, ${executed === 'no' ? 'not executed' : 'may have been executed'}`,
@@ -193,9 +194,9 @@ export const MESSAGES: MessageTable<Message> = {
     text: ({ transaction }) => statementText(transaction.statement),
   },
   result: { purpose: 'transactions', ...WITH_ANSWER },
-  busy: { purpose: 'transactions', bytes: ENVELOPE, text: () => 'too busy' },
-  diskFull: { purpose: 'transactions', bytes: ENVELOPE, text: () => 'the disk is full' },
-  notPrimary: { purpose: 'transactions', bytes: ENVELOPE, text: () => 'not the primary' },
+  busy: { purpose: 'transactions', isRefusal: true, bytes: ENVELOPE, text: () => 'too busy' },
+  diskFull: { purpose: 'transactions', isRefusal: true, bytes: ENVELOPE, text: () => 'the disk is full' },
+  notPrimary: { purpose: 'transactions', isRefusal: true, bytes: ENVELOPE, text: () => 'not the primary' },
 
   follow: { purpose: 'replication', bytes: ENVELOPE, text: () => 'send me your log' },
   followed: { purpose: 'replication', bytes: ENVELOPE, text: () => 'the log will follow' },

@@ -81,11 +81,11 @@ export const MESSAGES: MessageTable<Message> = {
     text: ({ answers }) =>
       answers.map(({ id, locations }) => `${shortId(id)} ${locations[0] ?? 'not found'}`).join(', '),
   },
-  unknownNode: { purpose: 'search', bytes: HTTP_HEAD, text: () => 'unknown node' },
+  unknownNode: { purpose: 'search', isRefusal: true, bytes: HTTP_HEAD, text: () => 'unknown node' },
 
   health: { purpose: 'liveness', bytes: HTTP_HEAD, text: () => 'GET /node/health' },
   healthy: { purpose: 'liveness', bytes: HTTP_HEAD },
-  registeredElsewhere: { purpose: 'liveness', bytes: HTTP_HEAD, text: () => 'registered elsewhere' },
+  registeredElsewhere: { purpose: 'liveness', isRefusal: true, bytes: HTTP_HEAD, text: () => 'registered elsewhere' },
   report: { purpose: 'liveness', bytes: HTTP_HEAD, text: ({ location }) => `${location} does not serve the file` },
   reportTaken: { purpose: 'liveness', bytes: HTTP_HEAD, text: () => 'report received' },
   alive: { purpose: 'liveness', bytes: HTTP_HEAD, text: () => 'GET /supernode/alive' },
@@ -97,7 +97,7 @@ export const MESSAGES: MessageTable<Message> = {
 
   fetch: { purpose: 'files', bytes: HTTP_HEAD, text: ({ fileName }) => `GET /files/${fileName}` },
   file: { purpose: 'files', bytes: ({ content }) => HTTP_HEAD + content.length, text: () => 'the file' },
-  noSuchFile: { purpose: 'files', bytes: HTTP_HEAD, text: () => 'no such file' },
+  noSuchFile: { purpose: 'files', isRefusal: true, bytes: HTTP_HEAD, text: () => 'no such file' },
 };
 
 /**

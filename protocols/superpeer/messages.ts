@@ -144,7 +144,7 @@ export const MESSAGES: MessageTable<Message> = {
     bytes: HEAD,
     text: ({ superpeers }, nameOf) => `go to ${namesText(superpeers, nameOf)}`,
   },
-  noSuperpeer: { purpose: 'registration', bytes: HEAD, text: () => 'there is no live superpeer' },
+  noSuperpeer: { purpose: 'registration', isRefusal: true, bytes: HEAD, text: () => 'there is no live superpeer' },
   register: {
     purpose: 'registration',
     bytes: ({ resources }) => HEAD + resources.length * NAME,
@@ -166,10 +166,10 @@ export const MESSAGES: MessageTable<Message> = {
 
   keepAlive: { purpose: 'liveness', bytes: HEAD, text: () => 'are you there?' },
   stillHere: { purpose: 'liveness', bytes: HEAD, text: () => 'still here' },
-  unknownPeer: { purpose: 'liveness', bytes: HEAD, text: () => 'unknown peer' },
+  unknownPeer: { purpose: 'liveness', isRefusal: true, bytes: HEAD, text: () => 'unknown peer' },
   ping: { purpose: 'liveness', bytes: HEAD },
   pong: { purpose: 'liveness', bytes: HEAD, text: () => 'pong' },
-  notYours: { purpose: 'liveness', bytes: HEAD, text: () => 'not your peer' },
+  notYours: { purpose: 'liveness', isRefusal: true, bytes: HEAD, text: () => 'not your peer' },
 
   search: { purpose: 'search', bytes: HEAD, text: ({ name }) => `search ${name}` },
   lookup: {
@@ -184,12 +184,12 @@ export const MESSAGES: MessageTable<Message> = {
   pollUpload: { purpose: 'files', bytes: HEAD, text: ({ name }) => `is ${name} stored?` },
   storing: { purpose: 'files', bytes: HEAD, text: () => 'still storing' },
   uploaded: { purpose: 'files', bytes: HEAD, text: ({ peer }, nameOf) => `uploaded: ${nameOf(peer)} has it` },
-  uploadFailed: { purpose: 'files', bytes: HEAD, text: ({ reason }) => `upload failed: ${reason}` },
+  uploadFailed: { purpose: 'files', isRefusal: true, bytes: HEAD, text: ({ reason }) => `upload failed: ${reason}` },
   store: { purpose: 'files', bytes: ({ bytes }) => HEAD + bytes, text: ({ name }) => `store ${name}` },
   stored: { purpose: 'files', bytes: ({ resources }) => HEAD + resources.length * NAME, text: () => 'stored' },
   fetch: { purpose: 'files', bytes: HEAD, text: ({ name }) => `fetch ${name}` },
   file: { purpose: 'files', bytes: ({ bytes }) => HEAD + bytes, text: ({ name }) => `file ${name}` },
-  noSuchFile: { purpose: 'files', bytes: HEAD, text: () => 'no such file' },
+  noSuchFile: { purpose: 'files', isRefusal: true, bytes: HEAD, text: () => 'no such file' },
 
   listResources: { purpose: 'lists', bytes: HEAD, text: () => 'list resources' },
   resources: {

@@ -4,7 +4,7 @@ import type { HiddenPart } from '../../sim/recording/recording.ts';
 import { plainText, toneOf } from '../picture/legend.ts';
 import type { ShownNode, ShownScene } from '../picture/scene.ts';
 import { completeBoxes, completeGrid, completeMessages } from '../picture/scene-parts.ts';
-import { CHOSEN } from '../picture/weight.ts';
+import { CHOSEN, INVOLVED, ORDINARY } from '../picture/weight.ts';
 import type { ViewModel } from '../view/view-model.ts';
 
 /** @param viewer the process from whose point of view the stop is shown. */
@@ -24,6 +24,29 @@ export function concealAnswer(
   if (hidden.includes('unknown') && viewer !== null) scene = sceneSeenBy(viewer, simulation) ?? scene;
   const messages = hidden.includes('way') || hidden.includes('unknown') ? { flights: [], losses: [] } : {};
   return { ...view, ...messages, scene, sentence: plainText(scene.now) };
+}
+
+/**
+ * Words such as "owns it" or "fixed" would answer a question. So the ring of a lesson says only what
+ * its symbols and visible links say too, and an owner or a hidden hop looks like any other peer.
+ */
+export function concealCallouts(scene: ShownScene): ShownScene {
+  const { callouts, links = [], isToScale } = scene;
+  if (callouts === undefined) return scene;
+  const visible = callouts.filter(({ kind, process }) =>
+    kind === 'wrong'
+      ? links.some((link) => link.kind === 'wrong' && link.from === process)
+      : ['crashed', 'paused', 'apart'].includes(kind),
+  );
+  const marks = scene.marks.map((node) => {
+    const standsOut = !isToScale && node.weight === INVOLVED && node.process !== undefined && node.tone !== 'followed';
+    return { ...node, keyCount: undefined, weight: standsOut ? ORDINARY : node.weight };
+  });
+  return {
+    ...scene,
+    marks,
+    callouts: isToScale ? [] : visible.map((each) => ({ ...each, words: each.words.slice(-1) })),
+  };
 }
 
 /**

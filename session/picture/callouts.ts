@@ -18,8 +18,8 @@ export const CALLOUT_TONES = {
 } as const;
 
 const CHANGES = ['fixed', 'paused', 'apart', 'joined', 'left'] as const;
-/** More labels would hide each other in the web UI. */
-const MAX_IN_WEB = 10;
+/** More labels would hide each other on a ring that is drawn to scale. */
+const MAX_TO_SCALE = 10;
 
 /** The picture is about one held, explained or wrong request, so all that is unrelated to it recedes. */
 export function isFocused({ stepsBack, callouts = [], steps = [] }: ShownScene): boolean {
@@ -40,16 +40,25 @@ export function rankCallouts(scene: ShownScene): Record<'damage' | 'changes', re
   return { damage: interleave(['wrong', 'crashed']), changes: isFocused(scene) ? [] : interleave(CHANGES) };
 }
 
-/** For the web UI: the nodes, with the shortest words of their callouts after their names. */
-export function addCallouts(scene: ShownScene, translate: (text: string) => string): readonly ShownNode[] {
+/** `◇7`; empty if the keys are drawn. */
+export const formatKeyCount = ({ keyCount }: ShownNode) => (keyCount === undefined ? '' : `◇${keyCount}`);
+
+/** For a ring that is drawn to scale: after each name, the shortest words of its callout, and its number of keys. */
+export function addCallouts(scene: ShownScene, translate = (text: string) => text): readonly ShownNode[] {
   if (scene.callouts === undefined) return scene.marks;
   const { damage, changes } = rankCallouts(scene);
-  const chosen = new Map([...damage, ...changes].slice(0, MAX_IN_WEB).map((each) => [each.process, each]));
+  const chosen = new Map([...damage, ...changes].slice(0, MAX_TO_SCALE).map((each) => [each.process, each]));
   return scene.marks.map((node) => {
+    if (node.tone === 'faded') return node;
     const { kind, pointsTo, words = [] } = chosen.get(node.process ?? -1) ?? {};
-    if (kind === undefined || node.tone === 'faded') return node;
+    const keys = ` ${formatKeyCount(node)}`.trimEnd();
+    if (kind === undefined) return keys === '' ? node : { ...node, callout: [keys, 'quiet'] };
     const tone = CALLOUT_TONES[kind];
-    const callout = [`${pointsTo === undefined ? '' : `→${pointsTo}`} ${translate(words.at(-1) ?? '')}`, tone] as const;
+    const pointer = pointsTo === undefined ? '' : `→${pointsTo}`;
+    const callout = [`${pointer} ${translate(words.at(-1) ?? '')}${keys}`, tone] as const;
     return node.weight >= INVOLVED ? { ...node, callout } : { ...node, callout, tone, note: '', weight: NOTABLE };
   });
 }
+
+/** For a picture with little room. A symbol shows a crash, but the line to a close neighbour is too short to see. */
+export const keepPointers = ({ callouts }: ShownScene) => callouts?.filter(({ pointsTo }) => pointsTo !== undefined);

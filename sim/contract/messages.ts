@@ -19,6 +19,8 @@ export interface MessageKind<M> {
   readonly purpose: string;
   /** Its size on the wire. */
   readonly bytes: number | ((message: M) => number);
+  /** @internal A reply that says that its request was not served. Pictures do not draw it in green. */
+  readonly isRefusal?: true;
   /** The message in a few words, for people. Default: its kind. */
   text?(message: M, nameOf: NameOf): string;
 }

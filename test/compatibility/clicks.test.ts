@@ -35,3 +35,20 @@ test.each([
   const { nowUs, fingerprint } = view();
   expect({ nodes: [...nodes], nowUs, fingerprint, main: dashboard.ui.main }).toEqual(expected);
 });
+
+test('a script of 0.16.0 passes over the loss of interest in a rumor, which is a step now', () => {
+  const rumor = `{ system: gossip, variant: hardened, nodes: 12, duration: 70s,
+    config: { t2: 1s, strategy: rumor, rumor: { stop: coin, k: 2 }, publishers: 1, updates: once } }`;
+  const listSteps = (version: string, length: number) => {
+    const { press, view, clock } = openScenario(rumor, {
+      script: parseScript(`version ${version}\n)`, 'a.keys').script,
+    });
+    return Array.from({ length }, () => {
+      press(')');
+      clock.pass(3000);
+      return `${view().events} ${view().sentence}`;
+    });
+  };
+  expect(listSteps('0.16.0', 8)[7]).toMatch(/^51 /);
+  expect(listSteps('0.17.0', 24).join()).toMatch(/meets a peer that knows.*loses interest/);
+});

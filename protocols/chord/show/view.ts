@@ -146,8 +146,7 @@ export function viewRing(
 function peerView(ring: Ring, address: Address, onRing: boolean): PeerView {
   const { name, status, state, boot } = ring.world.process(address);
   const { me } = boot;
-  const before = memberBefore(ring, me);
-  const isMember = before !== undefined;
+  const isMember = isListed(ring, me);
   const { phase, store, successors, predecessor } = state;
   return {
     address,
@@ -158,7 +157,7 @@ function peerView(ring: Ring, address: Address, onRing: boolean): PeerView {
     onRing,
     files: store.length,
     successor: isMember && successors.length > 0 ? pointer(ring, successors[0], memberAfter(ring, me, 0)) : null,
-    predecessor: isMember && predecessor !== null ? pointer(ring, predecessor, before) : null,
+    predecessor: isMember && predecessor !== null ? pointer(ring, predecessor, memberBefore(ring, me)) : null,
     keys: isMember ? keysOn(state) : [],
   };
 }
@@ -169,9 +168,9 @@ function pointer(ring: Ring, to: Peer, right: Peer): PointerView {
   return { id: to.id, state: to.address === right.address ? 'right' : 'stale' };
 }
 
-/** Undefined if the peer is no member. */
-function memberBefore(ring: Ring, peer: Peer): Peer | undefined {
-  return isListed(ring, peer) ? ring.members.at(countBelow(ring.members, peer.id) - 1) : undefined;
+/** The peer itself need not be a member: it may have crashed, or still be joining. */
+function memberBefore({ members }: Ring, peer: Peer): Peer {
+  return members.at(countBelow(members, peer.id) - 1) ?? peer;
 }
 
 /** The next member behind a peer; `offset` skips that many further members. */
@@ -221,7 +220,7 @@ function selectedView(ring: Ring, address: Address): SelectedView {
     address,
     name,
     id: me.id,
-    predecessor: predecessor === null ? null : pointer(ring, predecessor, memberBefore(ring, me) ?? me),
+    predecessor: predecessor === null ? null : pointer(ring, predecessor, memberBefore(ring, me)),
     successors: successors.map((peer, offset) => pointer(ring, peer, memberAfter(ring, me, offset))),
     fingers: fingers.map((peer, index) => {
       const start = fingerStart(me.id, index, ringSize);

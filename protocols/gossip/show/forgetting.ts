@@ -4,6 +4,7 @@
  */
 import {
   type Address,
+  allProcesses,
   counted,
   type RichText,
   type Scene,
@@ -38,7 +39,11 @@ const ANNOUNCED_ROUNDS = 10;
 export function drawForgetting(graph: Scene, truth: OriginHistory, world: GossipWorld, judgeState: JudgeState): Scene {
   const { metadata, reached } = at(truth.made, 0);
   const { address: origin, name, stoppedAtUs } = world.process(metadata.origin);
-  const suspecting = liveProcesses(world).filter(({ state }) => find(state.suspects, origin)).length;
+  const live = liveProcesses(world);
+  const suspecting = live.filter(({ state }) => find(state.suspects, origin)).length;
+  const forgot = live.filter(
+    ({ address, state }) => !find(state.store, origin) && hasDropped(address, origin, judgeState),
+  ).length;
   const who = `${reached} of ${counted(judgeState.live, 'peer')} ${reached === 1 ? 'has' : 'have'}`;
   return {
     ...graph,
@@ -53,6 +58,7 @@ export function drawForgetting(graph: Scene, truth: OriginHistory, world: Gossip
       [[name, 'followed'], ` stopped ${formatTime(world.nowUs - (stoppedAtUs ?? 0))} ago`],
       [[`● trusted by ${reached - suspecting}`, 'followed']],
       world.config.suspicionUs === null ? [] : [[`? suspected by ${suspecting}`, 'sought']],
+      forgot === 0 ? [] : [[`✓ forgotten by ${forgot}`, 'right']],
     ],
     ...(world.size <= MAX_TRACED_PEERS && { curves: plotForgetting(truth, suspecting, judgeState.live, world) }),
     tree: undefined,
@@ -120,8 +126,10 @@ export function describeLastStop(world: GossipWorld, { endedAtUs, origins }: Jud
   if (truth === undefined) return [];
   const { metadata, reached } = at(truth.made, 0);
   const { name } = world.process(metadata.origin);
-  if (reached > 0) return [[`✕ ${name} still known to ${reached}`, 'wrong']];
+  if (reached > 0) return [[`✗ ${name} still known to ${reached}`, 'wrong']];
   const lastUs = listReactions(truth).findLast(({ kind }) => kind === 'forgets')?.atUs ?? -Infinity;
   const isRecent = world.nowUs - lastUs < ANNOUNCED_ROUNDS * world.config.t2Us;
-  return isRecent ? [[`✓ ${name} forgotten after ${formatTime(lastUs - stoppedUs)}`, 'right']] : [];
+  // A peer that has stopped since may have been the last holder.
+  const isLast = isRecent && allProcesses(world).every(({ stoppedAtUs }) => (stoppedAtUs ?? 0) <= lastUs);
+  return isLast ? [[`✓ ${name} forgotten after ${formatTime(lastUs - stoppedUs)}`, 'right']] : [];
 }

@@ -109,7 +109,9 @@ export function describeSteps(steps: readonly SceneStep[]): readonly SceneStep[]
         : step.isReply || sent === undefined
           ? undefined
           : REACTIONS[sent.kind];
-    return { ...step, words: describeMessage(message) ?? step.words, result: step.result ?? result };
+    const described = { ...step, words: describeMessage(message) ?? step.words, result: step.result ?? result };
+    const isRefused = 'answer' in message && ['refused', 'obsolete'].includes(message.answer.kind);
+    return isRefused ? { ...described, isBadNews: true } : described;
   });
 }
 

@@ -1,68 +1,90 @@
 /** What the picture says about the failover of the database, and about that of the services. */
-import type { Address, RichText, World } from '../../../sim/protocol.ts';
+import type { Address, RichText } from '../../../sim/protocol.ts';
+import { canTalk } from '../../common/world.ts';
+import { get } from '../database/tables.ts';
 import type { JudgeState } from '../judge/state.ts';
-import type { NewsTypes } from '../types.ts';
-import type { DatabaseView, NewsView } from './view.ts';
+import type { NewsWorld } from '../types.ts';
+import type { DatabaseView, NewsView, PartView, ServiceView } from './view.ts';
 
-/** A heading has no room for a longer list of areas. */
-const MAX_LIST_LENGTH = 36;
+/** A heading has no room for a longer list of areas or services. */
+const MAX_LIST_LENGTH = 34;
 
 export interface Primary {
   /** The database that the arbiter has appointed, or the only one. */
   readonly address: Address;
   /** Null if it serves, or is about to. */
-  readonly fault: 'is down' | 'is paused' | 'is cut off' | null;
-  /** It began as the standby, and now serves. */
+  readonly fault: 'is down' | 'is paused' | 'is isolated' | null;
+  /** It acts as the primary, and the other database has done so before. */
   readonly hasTakenOver: boolean;
+  /** It acts as the primary, and does not wait for a standby that has failed. */
+  readonly canCommit: boolean;
 }
 
-export function findPrimary(cluster: NewsView, judged: JudgeState, world: World<NewsTypes>): Primary {
+export function findPrimary(cluster: NewsView, judged: JudgeState, world: NewsWorld): Primary {
   const { arbiter, agents, commissions } = cluster;
   const appointer = arbiter && world.process(arbiter.address).state;
   const address = appointer?.role === 'arbiter' ? appointer.configuration.primary : judged.primary;
   const { status, state } = world.process(address);
-  const withFault = (fault: Primary['fault']) => ({ address, fault, hasTakenOver: false });
+  const withFault = (fault: Primary['fault']) => ({ address, fault, hasTakenOver: false, canCommit: false });
   if (status !== 'up') return withFault(status === 'paused' ? 'is paused' : 'is down');
   if (state.role !== 'database' || state.duty !== 'primary') return withFault(null);
   const callers = [...agents, ...commissions.flatMap(({ replicas }) => replicas)];
   const others = [...callers.map((caller) => caller.address), ...state.databases.filter((each) => each !== address)];
   const live = others.filter((each) => world.alive(each));
-  if (live.length > 1 && !live.some((each) => world.reachable(each, address))) return withFault('is cut off');
-  return { address, fault: null, hasTakenOver: address !== state.databases[0] };
+  if (live.length > 1 && !live.some((each) => world.reachable(each, address))) return withFault('is isolated');
+  const { required, follower } = state.replication;
+  const canCommit = !required || follower === null || canTalk(address, follower, world);
+  const hasTakenOver = address !== state.databases[0] || judged.hasNewPrimary === true;
+  return { address, fault: null, hasTakenOver, canCommit };
 }
 
-/** A database that was cut off still acts as the primary, until it learns of its successor. */
+/** A database that was isolated still acts as the primary, until it learns of its successor. */
 export function describeDuty({ address, duty }: DatabaseView, primary: Primary): string {
   if (duty === 'asking') return 'looks for the primary';
   if (address !== primary.address) return duty === 'primary' ? 'old primary' : 'standby';
   return primary.hasTakenOver ? 'new primary' : duty;
 }
 
-export function describePrimary({ address, fault, hasTakenOver }: Primary, world: World<NewsTypes>): RichText {
+export function describePrimary({ address, fault, hasTakenOver }: Primary, world: NewsWorld): RichText {
   const { name } = world.process(address);
   if (fault !== null) return [[`✗ no primary: ${name} ${fault}`, 'wrong']];
   return hasTakenOver ? [[`✓ ${name} took over as primary`, 'right']] : [];
 }
 
 /** A new area waits for its first service, which is no fault. A repair is told while a service is still out. */
-export function describeAreas(
-  { agents, commissions, unserved }: NewsView,
-  { failovers }: JudgeState,
-  primary: Primary,
-  world: World<NewsTypes>,
-): RichText {
-  const lost = Object.keys(failovers.broken).filter((area) => failovers.broken[area].hadNode);
-  if (lost.length > 0) return [[`✗ no service for ${listAreas(lost)}`, 'wrong']];
-  if (unserved.length > 0) return [[`not assigned yet: ${listAreas(unserved)}`, 'quiet']];
-  if (failovers.durationsUs.length === 0 || commissions.every(({ isOffered }) => isOffered)) return [];
-  // The judge's failovers know only of crashed services.
-  const works = ({ address }: { readonly address: Address }) =>
-    world.process(address).status === 'up' && world.reachable(address, primary.address);
-  const areServed = commissions.every((each) => each.areas.length === 0 || (works(each) && each.replicas.some(works)));
-  return areServed && primary.fault === null && agents.some(works) ? [['✓ areas served again', 'right']] : [];
+export function describeAreas(cluster: NewsView, judged: JudgeState, primary: Primary, world: NewsWorld): RichText {
+  const { commissions, unserved } = cluster;
+  const lost = [
+    ...commissions.flatMap((service) => (canServe(service, primary, world) ? [] : service.areas)),
+    ...Object.keys(judged.failovers.broken).filter((area) => judged.failovers.broken[area].hadNode),
+  ];
+  if (lost.length > 0) return [[`✗ no service for ${shorten([...new Set(lost)].sort())}`, 'wrong']];
+  if (unserved.length > 0) return [[`not assigned yet: ${shorten(unserved)}`, 'quiet']];
+  // A service without a row has not registered yet.
+  const out = commissions.filter(
+    ({ name, areas }) => get(judged.tables.commissions, name)?.alive === false && areas.length === 0,
+  );
+  if (out.length === 0 || !primary.canCommit || !areRoutesUsable(cluster, primary, world)) return [];
+  return [[`✓ areas served without ${shorten(out.map(({ name }) => name))}`, 'right']];
 }
 
-function listAreas(areas: readonly string[]): string {
-  const list = areas.join(', ');
-  return list.length <= MAX_LIST_LENGTH || areas.length === 1 ? list : `${areas[0]} +${areas.length - 1}`;
+/** A fault of the primary has a sentence of its own, and is not held against each service. */
+function canServe({ address: gateway, replicas }: ServiceView, primary: Primary, world: NewsWorld): boolean {
+  return replicas.some(
+    ({ address }) =>
+      canTalk(gateway, address, world) && (primary.fault !== null || canTalk(address, primary.address, world)),
+  );
+}
+
+/** No agent has an outdated route, and some client gets through to an agent and to all services in use. */
+function areRoutesUsable({ clients, agents, commissions }: NewsView, primary: Primary, world: NewsWorld): boolean {
+  const isServed = ({ address: client }: PartView) =>
+    agents.some(({ address }) => canTalk(client, address, world) && canTalk(address, primary.address, world)) &&
+    commissions.every(({ address, areas }) => areas.length === 0 || canTalk(client, address, world));
+  return agents.every(({ differs }) => Object.keys(differs).length === 0) && clients.some(isServed);
+}
+
+function shorten(names: readonly string[]): string {
+  const list = names.join(', ');
+  return list.length <= MAX_LIST_LENGTH || names.length === 1 ? list : `${names[0]} +${names.length - 1}`;
 }

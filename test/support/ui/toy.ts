@@ -87,14 +87,19 @@ export const COURSE_DETAILS: LessonDetails = {
 
 /** A lesson on the toy run: a question with a list of choices, a note, and a question about a process. */
 export function toyLesson(details: LessonDetails = {}): Recording {
-  const simulation = new Simulation(toy.plan);
+  return { ...recordLesson(toy, STOPS), lesson: details };
+}
+
+/** A lesson on the first ten seconds of any run. */
+export function recordLesson({ plan, scenario }: typeof toy, stops: typeof STOPS): Recording {
+  const simulation = new Simulation(plan);
   const positionAt = (seconds: number) => {
     simulation.runUntil(seconds * 1e6);
     return { event: simulation.events, us: seconds * 1e6 };
   };
-  const cues = STOPS.map(([seconds, remark]) => ({ ...positionAt(seconds), remark }));
-  const { origin } = diskWith({ scenario: toy.scenario });
-  return { ...recordRun(toy.plan, origin, cues, positionAt(10), 'stopped'), lesson: details };
+  const cues = stops.map(([seconds, remark]) => ({ ...positionAt(seconds), remark }));
+  const { origin } = diskWith({ scenario });
+  return { ...recordRun(plan, origin, cues, positionAt(10), 'stopped'), lesson: {} };
 }
 
 /** Opens a lesson, and lets it come to its first stop. */

@@ -42,7 +42,7 @@ export function arrangeRing(scene: ShownScene, viewport: Viewport, nameOf: (proc
   const slots = cells.filter(({ side }) => side !== undefined).length;
   const margin = Math.floor(viewport.width - ring.x - ring.radius * ring.stretch);
   const isWide = margin >= MARGIN_FOR_IDENTIFIERS;
-  const { labelled, others } = chooseMarks(scene, { slots, isWide, nameOf });
+  const { labelled, others } = chooseMarks(scene, { slots, margin, isWide, nameOf });
   const turns = labelled.map(({ node }) => node.at);
   const { ofLabelled, findCell } = assignCells(cells, turns);
   for (const [index, cell] of ofLabelled.entries()) layout.put(labelled[index].node, cell, cell.side as Point, 1);

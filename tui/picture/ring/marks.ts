@@ -1,10 +1,11 @@
 /** Which nodes of a ring stand out, and with which symbol and words. All others are grey dots. */
-import { CALLOUT_TONES, isFocused, rankCallouts } from '../../../session/picture/callouts.ts';
+import { CALLOUT_TONES, formatKeyCount, isFocused, rankCallouts } from '../../../session/picture/callouts.ts';
 import type { ShownNode, ShownScene } from '../../../session/picture/scene.ts';
 import { CHOSEN, INVOLVED, ORDINARY, UNUSUAL } from '../../../session/picture/weight.ts';
 import type { SceneCallout } from '../../../sim/contract/callout.ts';
 import type { Address } from '../../../sim/index.ts';
 import { ACCENT, bold, inverted, MUTED, PLAIN, type Span, WARN } from '../../screen/style.ts';
+import { widthOf } from '../../screen/width.ts';
 import { FENCED, nodeGlyph, TONE_STYLES, WALL } from '../glyphs.ts';
 
 const PEER = '●';
@@ -38,13 +39,15 @@ export interface Mark {
 interface MarkOptions {
   /** How many labels have room. */
   readonly slots: number;
+  /** The columns beside the widest row of the ring. */
+  readonly margin: number;
   /** Whether the peers of the followed request have room for their identifiers. */
   readonly isWide: boolean;
   readonly nameOf: (process: Address) => string;
 }
 
 /** The labelled nodes are in the order of the ring. */
-export function chooseMarks(scene: ShownScene, { slots, isWide, nameOf }: MarkOptions) {
+export function chooseMarks(scene: ShownScene, { slots, margin, isWide, nameOf }: MarkOptions) {
   const callouts = new Map<Address | undefined, SceneCallout>(scene.callouts?.map((each) => [each.process, each]));
   const { involved, notable } = rankNodes(scene, slots, nameOf);
   const peers = scene.marks.filter(({ process, state }) => process !== undefined && state !== 'gone');
@@ -52,21 +55,36 @@ export function chooseMarks(scene: ShownScene, { slots, isWide, nameOf }: MarkOp
   const idle = namesAll ? peers.sort((a, b) => Number(a.state === 'stopped') - Number(b.state === 'stopped')) : [];
   const chosen = new Set([...new Set([...involved, ...notable, ...idle])].slice(0, slots));
   const recedes = isFocused(scene);
-  const labelled = [...chosen].map((node): Mark => {
+  // If the identifier and the number of keys do not both fit, the order on the ring stands in for the identifier.
+  const hasIdentifiers =
+    namesAll &&
+    peers.every(({ keyCount, label, note }) => keyCount === undefined || widthOf(`${label} (${note}) ◇99`) <= margin);
+  const toMark = (node: ShownNode): Mark => {
     const callout = callouts.get(node.process);
-    const own = namesAll || (isWide && involved.has(node)) ? node : { ...node, note: '' };
+    const own = hasIdentifiers || (isWide && involved.has(node)) ? node : { ...node, note: '' };
     if (involved.has(node)) return emphasize(own, callout, scene);
     if (callout === undefined || !notable.has(node))
       return { node: { ...subdue(own, callout, recedes), weight: CHOSEN }, words: [] };
     const mark = emphasize(own, callout, scene);
     return recedes ? { ...mark, node: { ...mark.node, tone: 'quiet', emphasis: undefined } } : mark;
-  });
+  };
+  const labelled = [...chosen].map(toMark).map(addKeyCount);
   // A key precedes the peer with the same identifier, which owns it.
   labelled.sort(({ node: a }, { node: b }) => a.at - b.at || (a.process ?? -1) - (b.process ?? -1));
   const others = scene.marks
     .filter((node) => !chosen.has(node) && node.state !== 'gone')
     .map((node) => subdue(node, callouts.get(node.process), recedes));
   return { labelled, others };
+}
+
+/** The count follows the words where there is room. */
+function addKeyCount(mark: Mark): Mark {
+  const count = formatKeyCount(mark.node);
+  if (count === '') return mark;
+  return {
+    ...mark,
+    words: mark.words.length === 0 ? [count] : mark.words.flatMap((each) => [`${each} ${count}`, each]),
+  };
 }
 
 /** The nodes that the picture is about, and the others that deserve a label: the most important first. */
@@ -150,6 +168,7 @@ export function explainRing({ marks, links = [], cuts = [] }: ShownScene, hasWal
     [[FENCED, WARN], 'partitioned', !hasWall && cuts.some(({ sides }) => sides.length > 0)],
     [['┈', MUTED], 'finger', links.some(({ kind }) => kind === 'known')],
     [[STORED_KEY, MUTED], 'key', marks.some(({ process, label }) => process === undefined && label === '')],
+    [[`${STORED_KEY}n`, MUTED], 'owns n keys', marks.some(({ keyCount }) => keyCount !== undefined)],
     [['─▶', ACCENT], 'message'],
     [['┈▷', ACCENT], 'referral'],
     [['a→b', PLAIN], 'successor'],
