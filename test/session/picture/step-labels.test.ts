@@ -26,7 +26,7 @@ it.each([40, 90])('a message in flight has its words beside it, inside a picture
   expect(Math.abs(labels[0].y - placed[0].y)).toBeLessThan(3);
 });
 
-it.each(['textbook/flood-grid', 'textbook/flood-tree', 'demo/superpeer', 'demo/chord'])(
+it.each(['demo/supernode', 'demo/news', 'demo/superpeer', 'demo/chord'])(
   'in %s, the words of a message never hide the label of its sender',
   (name) => {
     const run = openScenario(name);
