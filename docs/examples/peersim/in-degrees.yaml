@@ -1,5 +1,5 @@
 study: How are the in-degrees of Cyclon distributed?
 scenario: overlay.yaml
 set: { system: cyclon, duration: 100s }
-repeat: 3
+repeat: 5
 measure: [in-degree histogram]

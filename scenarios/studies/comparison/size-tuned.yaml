@@ -7,5 +7,5 @@ scenario:
   gossip, slow: { file: common.yaml, set: { system: gossip, config: { strategy: push-pull, t2: 8s } } }
 set: { duration: 2m, measure.from: 1m, measure.until: 2m, churn: null, participants.peers.count: 128 }
 vary: { popularity: { uniform: { workload.request.keys: uniform }, Zipf: { workload.request.keys: { zipf: 1.5 } } } }
-repeat: 3
+repeat: 5
 measure: [messages received per node per second max, bytes sent per node per second, request latency, hit rate]
