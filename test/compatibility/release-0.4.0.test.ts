@@ -138,7 +138,7 @@ describe('an output keeps its form', () => {
   test.each(['requests', 'gauges', 'histogram'])('the table of --%s', async (name) => {
     await succeed(`scenarios/play.yaml --${name} ${name}.csv`);
     const [old, now] = [`outputs/${name}.csv`, `${name}.csv`].map((file) => Object.keys(parseCsv(read(file))[0]));
-    expect(now.slice(0, old.length)).toEqual(old);
+    expect(now.slice(0, old.length), 'new columns and gauges go after the existing ones').toEqual(old);
   });
 
   test('JUnit XML', async () => {

@@ -311,11 +311,11 @@ test('an error in the `play` section of a scenario has its location', () => {
       loaded(TEXT.replace(right, wrong));
       return 'accepted';
     } catch (error) {
-      return (error as Error).message.replace(/(one of: [^,]+,) .{60,}/, '$1 …');
+      return (error as Error).message.replace(/(one of:|other metrics:) .{60,}/g, '$1 …');
     }
   };
   expect(mistakes.map(messageOf).join('\n')).toMatchInlineSnapshot(`
-    "play.yaml:8:67: play.controls.Checks.values.0: config.fixFinger: found unknown key "fixFinger", expected one of: idBits, …
+    "play.yaml:8:67: play.controls.Checks.values.0: config.fixFinger: found unknown key "fixFinger", expected one of: …
       hint: did you mean "fixFingers"?
     play.yaml:8:76: play.controls.Checks.values.2: config.stabilize: found "soon", expected a duration, a distribution such as { uniform: [15s, 45s] }, or off
     play.yaml:8:76: play.controls.Checks.values.2: found "5s", expected each value only once
@@ -325,7 +325,7 @@ test('an error in the `play` section of a scenario has its location', () => {
     play.yaml:13:10: play.show.0: found unknown measure "path lenght", expected a metric of chord, or "expectations met"
       hint: did you mean "path length" or "path length p1" or "path length p5"?
       note: metrics of operations: one of lookups, uploads, downloads, finger tables (fingerTable), finger changes (fingerChanges), infos, file lists (files); then one of correct, stale, wrong, failed, false negative, lost, unexpected, latency
-      note: other metrics: path length, request path length, timeouts, dead peers returned, lookup stretch, holders, members, appendages, successor staleness, finger staleness, dead fingers, keys per peer, keys per peer p1, keys per peer p99, keys per peer max, peers without keys, keys per host, keys per host p1, keys per host p99, keys per host max, hosts without keys, files held per peer, false suspicions, maintenance rate, maintenance messages, failed lookups per 10,000, incorrect lookups per 10,000, convergence time, hit rate, dead holder rate, request latency
+      note: other metrics: …
       note: traffic: messages or bytes; then sent per node, or received per node; then optionally per second
       note: "time until" and a property: at least one ring, at most one ring, ordered ring, connected appendages, no duplicates, ordered successor lists, one live successor, sufficient principals, inductive invariant, valid ring, ideal pointers, ideal ring, no stored key lost, keys in place, files survive restarts, ordered merges (informative), ordered appendages (informative)
       note: a distribution may end with a statistic: mean, deviation, min, p1, p5, p10, p25, p50, p75, p90, p95, p99, p99.9, max, count; in a study also with histogram or cdf

@@ -88,7 +88,12 @@ test('its runs, tables, differences and comparisons', async () => {
       }),
     ],
   );
-  const values = Object.entries(runs[0].values).map(([name, value]) => `  ${name}: ${rounded(value)}`);
+  // Some metrics of each kind, so that a new metric of Chord does not change the snapshot.
+  const examples =
+    /^(expectations|lookup|uploads|path length|time-outs|members|keys per peer p1|maintenance|convergence)/;
+  const values = Object.entries(runs[0].values)
+    .filter(([name]) => examples.test(name))
+    .map(([name, value]) => `  ${name}: ${rounded(value)}`);
   const parts = [...cells, '', ...differences, '', ...comparisons, '', ...panels, '', 'The first run', ...values];
   await expect(`${parts.join('\n')}\n`).toMatchFileSnapshot('testdata/small-study.txt');
 });

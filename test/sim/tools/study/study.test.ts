@@ -16,7 +16,7 @@ import { testTranscripts } from '../../../support/transcripts.ts';
 
 testTranscripts('test/sim/tools/study/testdata/files', () => (question) => {
   const study = read(`{ study: Why?, scenario: ring.yaml, ${question} }`);
-  if (typeof study === 'string') return study.split('\n');
+  if (typeof study === 'string') return study.replace(/(other metrics: [^,]+,).*/g, '$1 …').split('\n');
   const { cells, measures, factors, ...rest } = study;
   return [
     `measures: ${measures.map(({ name }) => name).join(', ')}`,
