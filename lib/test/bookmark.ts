@@ -31,7 +31,7 @@ function lastFalseUs(plan: Plan, property: string): number {
 }
 
 /**
- * The recording is a lecture, because a lesson has no timeline on which to step back.
+ * The recording is a lecture, because the web UI shows a lesson without a timeline on which to step back.
  * @throws Error if the source has loaded another system with the name of the tested one.
  */
 export function recordWithBookmark(source: Source, bookmark: Bookmark): LoadedRecording {

@@ -25,8 +25,8 @@ test('the scenario does not claim to fail', () => {
 });
 
 test('the printed command names the violation', async () => {
-  expect(failure).toMatch(/terminal: .* replay .*test\.html\W?$/);
-  expect((await sim(['replay', html], { systems })).out).toContain('[Violated: all up]');
+  expect(failure).toMatch(/terminal: .* replay .*test\.html\W? --lesson$/);
+  expect((await sim(['replay', html, '--lesson'], { systems })).out).toMatch(/Violated: all up.*a peer is down/s);
 });
 
 test.skipIf(executablePath === undefined)('the HTML file opens at the violation, and steps back', async () => {
