@@ -7,7 +7,7 @@ import { compareWithBand } from '../../sim/tools/study/comparison.ts';
 import { heading, numberText, type Scale } from '../../sim/tools/study/format.ts';
 import type { PanelRow } from '../../sim/tools/study/panels.ts';
 import type { Palette } from '../shell/terminal.ts';
-import { fillLines, pad, table, widthOf, wrapText } from '../text/layout.ts';
+import { fillLines, pad, widthOf, wrapText } from '../text/layout.ts';
 import type { Change } from './changes.ts';
 import { drawIntervals } from './range.ts';
 import { type Column, type Entry, labelColumns, mergeEntries, nameBaselines } from './summary.ts';
@@ -31,29 +31,29 @@ export function tableLines(columns: readonly Column[], palette: Palette, width: 
   const stacks = [false, true].flatMap((isNarrow) =>
     WRAP_WIDTHS.map((most) => () => stack(columns, { most, isNarrow }, palette, width)),
   );
-  let lines: Block = [];
-  for (const layOut of columns.length === 1 ? stacks : [...layouts, ...stacks]) {
-    lines = layOut();
-    if (blockWidth(lines) <= width) break;
-  }
-  return lines;
+  return chooseFitting(columns.length === 1 ? stacks : [...layouts, ...stacks], width);
+}
+
+/** The first layout that fits, or else the last. */
+function chooseFitting(layouts: readonly (() => Block)[], width: number): Block {
+  const lines = layouts[0]();
+  return blockWidth(lines) <= width || layouts.length === 1 ? lines : chooseFitting(layouts.slice(1), width);
 }
 
 /** A line for each measure. In a study of one cell, it also names the lowest and the highest run. */
 export function listLines(columns: readonly Column[], palette: Palette, width: number): Block {
-  const head = columns.some(({ extremes }) => extremes.length > 0) ? [['', '', 'lowest run', 'highest run']] : [];
-  const rows = columns.map((each) => [
-    heading(each.name, each.scale),
-    listParts(mergeEntries(each), palette).join(' '),
-    ...each.extremes.map(({ text }) => text),
-  ]);
-  const all = [...head, ...rows];
-  return table(
-    all,
-    (all[0] ?? []).map(() => 'left'),
-    INDENT.length,
-    width,
-  );
+  const names = columns.some(({ extremes }) => extremes.length > 0) ? [['lowest run'], ['highest run']] : [];
+  const layOut = (most: number) => () => {
+    const rows = columns.map((each) => [
+      wrapHeading(each, most, Infinity),
+      fillLines(listParts(mergeEntries(each), palette), ' ', most),
+      ...names.map((_, index) => fillLines(each.extremes[index]?.text.split(/ (?=\()/) ?? [], ' ', most)),
+    ]);
+    return grid([[[], [], ...names], ...rows])
+      .flat()
+      .map(indent);
+  };
+  return chooseFitting(WRAP_WIDTHS.map(layOut), width);
 }
 
 function sideBySide(columns: readonly Column[], headingLines: number, palette: Palette): Block {

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readJournals } from '../../../cli/study/journal.ts';
+import { systems } from '../../../protocols/registry.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { needs } from '../../support/needs.ts';
 
@@ -25,13 +26,13 @@ test.each([
 ])('a study of one cell with %s names its extreme runs, and a command that plays one', async (name, options) => {
   needs('a POSIX system');
   const out = join(folder, name);
-  const study = await sim(['study', file, ...options, '--repeat', '4', '--workers', '1', '--out', out]);
+  const study = await sim(['study', file, ...options, '--repeat', '4', '--workers', '1', '--out', out], { systems });
   expect(study.err).toContain('report.html');
   const runs = readJournals([out], {}).toSorted((a, b) => a.values['path length mean'] - b.values['path length mean']);
   expect(study.out).toMatch(RegExp(`path length.*seed ${runs[0].seed}\\).*seed ${runs[3].seed}\\)`));
-  const [, command] = /peerscope (.*--seed.*)/.exec(study.out);
+  const [, command] = /npm run sim -- (.*--seed.*)/.exec(study.out);
   const words = execFileSync('sh', ['-c', `printf '%s\\n' ${command}`], { encoding: 'utf8' })
     .trim()
     .split('\n');
-  expect((await sim([...words, '--json'])).out).toContain(runs[3].fingerprint);
+  expect((await sim([...words, '--json'], { systems })).out).toContain(runs[3].fingerprint);
 });

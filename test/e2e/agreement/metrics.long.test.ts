@@ -77,7 +77,9 @@ describe.each([...systems])('each metric of %s', (name, system) => {
     const { json } = runOnce(system, measured);
     const run = simulate({ ...system }, measured).finish();
     const { values, results } = study([...names, 'expectations met']);
-    const reasons = listWarnings(results).join();
+    const reasons = listWarnings(results)
+      .filter((text) => text.includes(' has no value: '))
+      .join();
     for (const [index, query] of queries.entries()) {
       const text = formatQuery(query);
       const value = run.metric(query.name, query.statistic);
@@ -88,8 +90,7 @@ describe.each([...systems])('each metric of %s', (name, system) => {
           .soft(readJson(json, query, query.statistic), text)
           .toEqual(value === null ? null : expect.closeTo(value, 9));
       if (value === null) expect(warnings.join()).toContain(`"${text}" is null: `);
-      if (results.cells()[0].estimates[names.indexOf(text)] === null)
-        expect(reasons).toContain(`"${text}" has no value: `);
+      if (results.cells()[0].estimates[names.indexOf(text)] === null) expect(reasons).toContain(`"${text}"`);
     }
   });
 
