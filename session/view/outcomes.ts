@@ -20,9 +20,11 @@ export interface ComparedRow {
 }
 
 export interface OutcomeDifference {
-  /** How many expectations the scenario has, and how many of them hold in each run. */
+  /** How many expectations the scenario has, and how many of them fail in each run. */
   readonly expected: number;
-  readonly holding: readonly number[];
+  readonly failing: readonly number[];
+  /** Whether a run goes on, so that a verdict may still change. */
+  readonly isPartial: boolean;
   /** What the scenario is about: expectations with another verdict, those with another value, and `measure.metrics`. */
   readonly main: readonly ComparedRow[];
   /** The verdicts of operations, and then all other metrics. */
@@ -45,6 +47,7 @@ export function readOutcome(simulation: Simulation) {
   );
   const named = simulation.plan.measure?.metrics?.map((query) => readNamed(query, simulation, statistics));
   return {
+    isFinal: simulation.finished,
     expectations: evaluateExpectations(simulation, statistics),
     violation: simulation.breakdown?.rule ?? NO_VALUE,
     named: new Map(named),
@@ -83,8 +86,12 @@ export function compareOutcomes(a: Outcome, b: Outcome): OutcomeDifference {
   ];
   const others = pairUp(a.others, b.others, NO_VALUE).filter(({ name }) => !a.named.has(name));
   const numbers = [...pairUp(a.verdicts, b.verdicts, '0'), ...others];
-  const holding = [ours, theirs].map((marks) => marks.filter((mark) => mark === '✓').length);
-  return { expected: ours.length, holding, main: main.filter(differs), numbers: numbers.filter(differs) };
+  const isPartial = !a.isFinal || !b.isFinal;
+  // As in a report, an expectation that is still undecided at the end counts as failed.
+  const failing = [ours, theirs].map(
+    (marks) => marks.filter((mark) => (isPartial ? mark === '✗' : mark !== '✓')).length,
+  );
+  return { expected: ours.length, failing, isPartial, main: main.filter(differs), numbers: numbers.filter(differs) };
 }
 
 const hasOtherVerdict = ({ marks }: ComparedRow) => marks?.[0] !== marks?.[1];

@@ -86,9 +86,9 @@ function listLines(difference: Difference, view: ViewModel, columns: number) {
   return { lines, table };
 }
 
-function describeVerdicts({ lines, expected, holding, isPartial }: Difference): string {
-  const counts = lines.map((name, index) => `${holding[index]} of ${expected} in ${name}`);
-  return `Expectations that hold${isPartial ? ' so far' : ''}: ${counts.join(', ')}.`;
+function describeVerdicts({ lines, expected, failing, isPartial }: Difference): string {
+  const counts = lines.map((name, index) => `${failing[index]} of ${expected} in ${name}`);
+  return `Failed expectations${isPartial ? ' so far' : ''}: ${counts.join(', ')}.`;
 }
 
 function describeTime({ numbersAtUs, isPartial }: Difference): string {

@@ -54,14 +54,14 @@ export function Comparison({ difference, onClose }: { readonly difference: Diffe
 }
 
 function Conclusion({ difference }: { readonly difference: Difference }) {
-  const { lines, expected, holding, numbersAtUs, isPartial, main, numbers } = difference;
+  const { lines, expected, failing, numbersAtUs, isPartial, main, numbers } = difference;
   const counts = lines
-    .map((branch, index) => t('{n} of {all} in {branch}', { n: holding[index], all: expected, branch: tRun(branch) }))
+    .map((branch, index) => t('{n} of {all} in {branch}', { n: failing[index], all: expected, branch: tRun(branch) }))
     .join(', ');
   const times = { until: formatClock(numbersAtUs) };
   const verdicts = isPartial
-    ? t('Expectations that hold so far: {counts}.', { counts })
-    : t('Expectations that hold: {counts}.', { counts });
+    ? t('Failed expectations so far: {counts}.', { counts })
+    : t('Failed expectations: {counts}.', { counts });
   return (
     <p>
       {expected > 0 && <b>{verdicts} </b>}

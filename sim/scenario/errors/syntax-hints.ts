@@ -29,7 +29,7 @@ const CURLY_QUOTES = /[“”„«»‘’]/;
 /** `nodes:8`, but not a time, or the value in `address: localhost:5000`. */
 const NO_SPACE = /(?:^|[\s{,])(?<!: *)([A-Za-z][\w-]*):([^\s:/,}\]][^\s,}\]]*)/;
 
-function findSyntaxHint(line: string): string | null {
+export function findSyntaxHint(line: string): string | null {
   const [invisible] = INVISIBLE.exec(line) ?? [];
   if (invisible !== undefined) {
     const code = invisible.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');

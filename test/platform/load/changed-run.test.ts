@@ -40,11 +40,16 @@ test.each(ENDINGS)(
   },
 );
 
-test.each(ENDINGS)('the last command of the lecture on %s has its effect with other seeds', async (system, effect) => {
-  for (let seed = 1; seed <= (isFull ? 20 : 2); seed++)
-    expect
-      .soft((await run(...readLastCommand(system), '--seed', `${seed}`, '--quiet')).out, `seed ${seed}`)
-      .toMatch(effect);
+/** With seed 2, the agent of the news lecture first chooses the service that does not crash. */
+const SEEDS = isFull ? Array.from({ length: 20 }, (_, index) => index + 1) : [2];
+
+test.each(ENDINGS)('the setting, and not the seed, causes the effect in the lecture on %s', async (system, effect) => {
+  const command = readLastCommand(system);
+  for (const seed of SEEDS) {
+    const hasEffect = async (words: readonly string[]) => effect.test((await run(...words, `--seed=${seed}`)).out);
+    const found = [await hasEffect(command), await hasEffect(command.with(3, 'strict=false'))];
+    expect.soft(found, `seed ${seed}`).toEqual([true, false]);
+  }
 });
 
 test('the lecture on news stops right after the health check that it names', async () => {

@@ -64,9 +64,17 @@ test.each([
   await expect(load()).rejects.toThrow(`${location}: duration`);
 });
 
+test('a missing space in the draft itself is named', async () => {
+  writeDraft(FEW, undefined, 'seed:5\nfile: a.yaml\n');
+  await expect(load()).rejects.toThrow(/^a\.recording:4:.*seed: 5/);
+});
+
 test('an incomplete action is a mistake of the author', async () => {
   writeDraft(FEW, INJECTION.replace('who', 'nodes'));
-  expect(await run('replay a.recording')).toMatchObject({ code: 2, err: expect.stringContaining('"crash" cannot be done') });
+  expect(await run('replay a.recording')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('"crash" cannot be done'),
+  });
 });
 
 describe('a draft does not read', () => {

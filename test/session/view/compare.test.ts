@@ -48,7 +48,7 @@ describe('a comparison', () => {
       lastCommonUs: 1_080_000,
       injected: [[], [{ label: 'change', atUs: 1.5e6 }]],
       expected: 0,
-      holding: [0, 0],
+      failing: [0, 0],
       main: [],
       isPartial: false,
       same: 'After it, 2 events are the same. The first event that differs:',
@@ -190,7 +190,7 @@ describe('the conclusion of a comparison', () => {
     expect(differenceAfterCrash(open(text), 1.5, 'greeter-2')).toMatchObject({
       injected: [[], [{ atUs: 1.5e6 }]],
       expected: 3,
-      holding: [3, 2],
+      failing: [0, 1],
       main: [
         { values: ['25%', '50%'], marks: ['✓', '✗'] },
         { values: ['75%', '50%'], marks: ['✓', '✓'] },

@@ -305,7 +305,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       numbersAtUs: 3e6,
       isPartial: false,
       expected: 1,
-      holding: [1, 0],
+      failing: [0, 1],
       main: [{ name: 'lookups correct: at least 99%', values: ['100%', '50%'], marks: ['✓', '✗'] }],
       chance: ['churn'],
     };
@@ -313,7 +313,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       { kind: 'difference', difference },
       {
         kind: 'difference',
-        difference: { ...difference, first: null, main: [], holding: [1, 1], isPartial: true, numbers: [], chance: [] },
+        difference: { ...difference, first: null, main: [], failing: [0, 0], isPartial: true, numbers: [], chance: [] },
       },
       { kind: 'divergence', lines: ['one', 'two'] },
       { kind: 'violation', lines: [] },
