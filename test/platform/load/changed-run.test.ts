@@ -45,11 +45,13 @@ const SEEDS = isFull ? Array.from({ length: 20 }, (_, index) => index + 1) : [2]
 
 test.each(ENDINGS)('the setting, and not the seed, causes the effect in the lecture on %s', async (system, effect) => {
   const command = readLastCommand(system);
+  let lucky = 0;
   for (const seed of SEEDS) {
-    const hasEffect = async (words: readonly string[]) => effect.test((await run(...words, `--seed=${seed}`)).out);
-    const found = [await hasEffect(command), await hasEffect(command.with(3, 'strict=false'))];
-    expect.soft(found, `seed ${seed}`).toEqual([true, false]);
+    expect((await run(...command, `--seed=${seed}`)).out).toMatch(effect);
+    if (effect.test((await run(...command.with(3, 'strict=false'), `--seed=${seed}`)).out)) lucky++;
   }
+  // Even a slow stabilization sometimes falls between Chord's crash and its lookup.
+  expect(lucky).toBeLessThanOrEqual(system === 'chord' ? SEEDS.length / 4 : 0);
 });
 
 test('the lecture on news stops right after the health check that it names', async () => {

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { ownFolder } from '../../../cli/site/own-folder.ts';
 import { ownRuns } from '../../../cli/site/own-runs.ts';
 import { loadPlayableRecording } from '../../../platform/load/recording.ts';
+import { systems as shipped } from '../../../protocols/registry.ts';
 import { looksLikeDraft } from '../../../sim/recording/read.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
@@ -149,4 +150,11 @@ describe('a lost effect', () => {
     writeDraft(FEW);
     expect((await run('replay a.recording')).err).toContain('has no "expect"');
   });
+});
+
+test('the draft and the scenario in the guide for teachers have their effects', async () => {
+  const [draft, rumor] = readFileSync('docs/how-to/teach.md', 'utf8').match(/(?<=```yaml\n)[^`]+/g);
+  writeFiles(folder, { 'join.recording': draft, 'rumor.yaml': rumor });
+  for (const file of ['join.recording', 'rumor.yaml'])
+    expect(await sim([file, '--quiet'], { env, systems: shipped })).toMatchObject({ code: 0, err: '' });
 });
