@@ -6,13 +6,14 @@ import { type Address, isCorrected } from '../../../sim/protocol.ts';
 import { canRespond } from '../../common/victims.ts';
 import { liveProcesses } from '../../common/world.ts';
 import { keysOf } from '../database/tables.ts';
+import type { State } from '../state.ts';
 import type { NewsWorld } from '../types.ts';
 import { servedBy } from './ground-truth.ts';
 import type { JudgeState, Stall } from './state.ts';
 
-type Cause = Pick<Stall, 'area' | 'server' | 'what'>;
+type Cause = Pick<Stall, 'area' | 'server' | 'what' | 'replica'>;
 
-/** Call it after a fault, and after a change of the primary, of its standby or of the assignments. */
+/** Call it after a fault, and after a change of the primary, of the assignments, or of whom a server awaits. */
 export function trackStalls(judgeState: JudgeState, world: NewsWorld): JudgeState {
   if (!isCorrected(world.config, 'takeoversAreFailovers')) return judgeState;
   const causes = listCauses(judgeState, world);
@@ -22,13 +23,23 @@ export function trackStalls(judgeState: JudgeState, world: NewsWorld): JudgeStat
   if (begun.length + ended.length === 0) return judgeState;
   const stalls = [
     ...(judgeState.stalls ?? []).filter((stall) => !ended.includes(stall)),
-    ...ended.map((stall) => {
-      const server = stall.area === null ? judgeState.primary : findGateway(judgeState, stall.area);
-      return { ...stall, untilUs: world.nowUs, isFailover: server !== null && server !== stall.server };
-    }),
+    ...ended.map((stall) => ({ ...stall, untilUs: world.nowUs, isFailover: isReplaced(stall, judgeState, world) })),
     ...begun.map((cause) => ({ ...cause, sinceUs: world.nowUs, untilUs: null })),
   ];
   return { ...judgeState, stalls };
+}
+
+/** Whether a database or a gateway now waits for other servers than before. */
+export function changesAwaited(before: State, after: State): boolean {
+  if (before.role === 'gateway' && after.role === 'gateway') return before.replicas !== after.replicas;
+  if (before.role !== 'database' || after.role !== 'database') return false;
+  return before.duty !== after.duty || before.replication.required !== after.replication.required;
+}
+
+/** Whether another server has ended the stall, and not the end of the fault. */
+function isReplaced({ area, server, replica }: Stall, judgeState: JudgeState, world: NewsWorld): boolean {
+  const now = area === null ? judgeState.primary : findGateway(judgeState, area);
+  return now !== null && (now !== server || (replica !== undefined && !canRespond(replica, server, world)));
 }
 
 export function listOpen({ stalls = [] }: JudgeState): readonly Stall[] {
@@ -55,9 +66,18 @@ function listCauses(judgeState: JudgeState, world: NewsWorld): readonly Cause[] 
         ({ address, boot }) =>
           boot.role === 'node' && boot.commission === commission && canRespond(address, server, world),
       );
-    if (!isServed) causes.push({ area, server, what: `the service of ${area} has been unavailable` });
+    const replica = findSilentReplica(server, world);
+    if (!isServed || replica !== undefined)
+      causes.push({ area, server, replica, what: `the service of ${area} has been unresponsive` });
   }
   return causes;
+}
+
+/** Requests wait for such a replica until the gateway drops it from the rotation. A crashed one refuses them at once. */
+function findSilentReplica(gateway: Address, world: NewsWorld): Address | undefined {
+  const { state } = world.process(gateway);
+  const rotation = state.role === 'gateway' ? state.replicas : [];
+  return rotation.find((replica) => world.alive(replica) && !canRespond(replica, gateway, world));
 }
 
 /** Null if the area has no live service, which is an outage of its own (`updateFailovers`). */

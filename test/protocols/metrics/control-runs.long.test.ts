@@ -126,3 +126,13 @@ test.each([
   expect(read()).toBe(0);
   expect(read('0.16.0')).toBeGreaterThan(0.01);
 });
+
+test('a paused replica has failed over when a request to it has timed out, and not if the pause ends before', () => {
+  const read = (length: string) => {
+    const faults = { at: '12s', pause: { nodes: 'commission1-1', for: length } };
+    const changes = { faults, config: { gatewayTimeout: '2s' }, duration: '15s' };
+    return measure('news', only('news', 'mean fail-over time'), changes)['mean fail-over time'].value;
+  };
+  expect(read('25s')).toSatisfy((us: number) => us >= 2e6 && us < 25e6);
+  expect(read('100ms')).toBeUndefined();
+});
