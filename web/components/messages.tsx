@@ -6,8 +6,8 @@ import { MESSAGE_RADIUS, type PlacedFlight, placeFlights } from '../../session/p
 import { along, distance, type PlacedText, type Point } from '../../session/picture/scene-layout.ts';
 import { placeStepLabels } from '../../session/picture/step-labels.ts';
 import { tRun } from '../language/t.ts';
-import { cross, groupColour } from '../picture/shapes.tsx';
-import type { PictureView } from '../picture/viewport.ts';
+import { cross, disc, groupColour } from '../picture/shapes.tsx';
+import { findChoice, type PictureView } from '../picture/viewport.ts';
 import type { RemoteState } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
 
@@ -99,8 +99,6 @@ function drawMessages(
   const steps = page.scene.steps?.filter(({ fate }) => fate === 'sent' && page.lesson === null) ?? [];
   // Each response to a multicast has a copy for every lane. Only those among the steps are large.
   const isCrowded = hasCrowdedLanes(page.scene) && page.lesson === null;
-  // A message passes behind a lane's number.
-  const numbered = isCrowded ? view.layout.nodes.filter(({ node }) => node.symbol !== undefined) : [];
   for (const placed of messages) {
     const { flight, position, message } = placed;
     const isFollowed = (flight.isFollowed && !isCrowded) || steps.some(({ sequence }) => sequence === flight.sequence);
@@ -109,11 +107,11 @@ function drawMessages(
       drawLabelledMessage(context, placed, view, style);
       continue;
     }
-    if (numbered.some((node) => distance(node, placed) < 1.5 * node.size)) continue;
     context.beginPath();
     context.arc(position.x, position.y, isFollowed ? 7 : 3, 0, 2 * Math.PI);
     context.fill();
   }
+  if (messages.length > 0) uncoverLabels(context, page, view);
   for (const { from, to, isOnTheWay } of page.losses) {
     const route = view.layout.route(from, to);
     if (route === null) continue;
@@ -123,6 +121,27 @@ function drawMessages(
     Object.assign(context, { strokeStyle: lost, lineWidth: 2 }).stroke(path);
   }
   for (const label of placeStepLabels(steps, messages, view.layout, tRun)) drawStepLabel(context, label, view, style);
+}
+
+/**
+ * The canvas lies above the picture. This erases the messages over what a node says inside, such as
+ * the TTL of a flood, and fades those over its name.
+ */
+function uncoverLabels(context: CanvasRenderingContext2D, page: PageState, { layout, pixel, unit }: PictureView): void {
+  context.save();
+  context.globalCompositeOperation = 'destination-out';
+  for (const placed of layout.nodes) {
+    const { symbol, group, process } = placed.node;
+    if ((symbol ?? group ?? findChoice(page, process)) !== undefined)
+      context.fill(new Path2D(disc(pixel(placed), placed.size * unit)));
+  }
+  context.globalAlpha = 0.7;
+  for (const text of layout.texts.filter(({ isLabel }) => isLabel)) {
+    const { left, right, top, bottom } = layout.boxOf(text);
+    const { x, y } = pixel({ x: left, y: top });
+    context.fillRect(x, y, (right - left) * unit, (bottom - top) * unit);
+  }
+  context.restore();
 }
 
 function drawStepLabel(

@@ -31,6 +31,16 @@ describe.skipIf(executablePath === undefined)('on a projector', () => {
     },
   );
 
+  test('the repair is in sight without a click, and takes no room from the steps or the distances', async () => {
+    const page = await project('start/chord', '0:30');
+    const repair = await page.locator('.highlights li', { hasText: 'its successor' }).first().boundingBox();
+    const events = await page.locator('.highlights[open]').boundingBox();
+    expect(repair.y + repair.height).toBeLessThanOrEqual(Math.min(720, events.y + events.height));
+    expect((await page.locator('.step-list').boundingBox()).height).toBeGreaterThanOrEqual(250);
+    expect(await page.locator('.hops').isVisible()).toBe(true);
+    await page.close();
+  });
+
   test('a peer that has left the picture can be selected and restarted', async () => {
     const page = await project('chord-ring', '2:59.0');
     await page.getByLabel('Stopped processes').selectOption({ index: 1 });

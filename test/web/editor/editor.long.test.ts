@@ -258,9 +258,18 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     // A phone has no room for this menu.
     await page.setViewportSize({ width: 1280, height: 800 });
     await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/edit.html`);
+    await page.locator('.run-verdict', { hasText: 'lookups correct' }).waitFor();
     await page.getByText('New', { exact: true }).click();
     await page.getByRole('button', { name: 'gossip.yaml' }).click();
     await page.locator('.title', { hasText: 'gossip.yaml' }).waitFor();
     expect(await save()).toBe(readFileSync('scenarios/start/gossip.yaml', 'utf8'));
+  });
+
+  it('shows the verdict of the new file with its measured value, and dims it after an edit', async () => {
+    await page.locator('.run-verdict p', { hasText: /queries good: at least 60% [\d.]+%/ }).waitFor();
+    expect(await page.locator('.run-verdict').textContent()).not.toContain('lookups');
+    expect(await looksOf('.run-verdict', 'opacity')).toEqual(['1']);
+    await replaceText('system: gossip\nnodes: 3\nduration: 5s\n');
+    await soon(async () => expect(await looksOf('.run-verdict', 'opacity')).not.toEqual(['1']));
   });
 });

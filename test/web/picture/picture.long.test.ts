@@ -128,24 +128,56 @@ describe.skipIf(executablePath === undefined)('the picture', () => {
         `busy: ${await harness.page.locator('.busy').count()}\n${(await harness.outline('.stroke.lost')).trimEnd().split('\n').at(-1)}`,
       );
     }
-    const unit = `web['picture/viewport'].layOutView({ ...props.page, lesson: given.lesson, scene: { ...props.page.scene, ...given.scene } }, { ...given.size, scale: 1, left: 0, top: 0 }).unit.toFixed(2)`;
+    const unit = `web['picture/viewport'].layOutView({ ...props.page, peers: given.peers, lesson: given.lesson, scene: { ...props.page.scene, ...given.scene } }, { ...given.size, scale: 1, left: 0, top: 0 }).unit.toFixed(2)`;
     for (const [form, count, isFar, width, height] of [
       ['ring', 7, false, 500, 900],
       ['circle', 6, false, 500, 900],
       ['circle', 7, false, 500, 900],
       ['ring', 4, false, 900, 400],
       ['ring', 4, false, 200, 200],
-      ['ring', 48, false, 900, 900],
-      ['ring', 49, false, 900, 900],
+      ['ring', 12, false, 900, 900],
+      ['ring', 13, false, 900, 900],
+      ['circle', 48, false, 900, 900],
+      ['circle', 49, false, 900, 900],
       ['ring', 4, true, 900, 900],
     ] as const) {
       const scene = { ...bare, form, marks: peers(count).map(({ address }) => mark(address, address / count)) };
       harness.note(
         `a letter of a ${form} with ${count}, far ${isFar}, in ${width} × ${height}`,
-        await harness.run(unit, { scene, lesson: isFar ? { choices: [] } : null, size: { width, height } }),
+        await harness.run(unit, {
+          scene,
+          peers: peers(count),
+          lesson: isFar ? { choices: [] } : null,
+          size: { width, height },
+        }),
       );
     }
     await harness.pin('ring');
+  });
+
+  it.each([
+    ['ring', 13],
+    ['ring', 49],
+    ['circle', 49],
+  ])('a %s of %i keeps its scale when a crashed peer leaves the picture', async (form, count) => {
+    const marks = peers(count).map(({ address }) => mark(address, address / count));
+    const units = [];
+    for (const shown of [marks, marks.slice(1)]) {
+      await stage({ ...quiet, peers: peers(count) }, { ...bare, steps: [], form, marks: shown });
+      units.push(await harness.run(`${FRAMED}.unit`));
+    }
+    expect(units[1]).toBe(units[0]);
+  });
+
+  it.each([
+    [{ symbol: '3' }, 0],
+    [{ group: 2 }, 0],
+    [{}, 255],
+  ])('a message that leaves a node with %j has the opacity %i there', async (inside, opacity) => {
+    const flight = { sequence: 1, from: 0, to: 1, sentAtUs: 0, arrivesAtUs: 100, isFollowed: true, text: 'query' };
+    await stage({ nowUs: 0, flights: [flight] }, { ...bare, steps: [], marks: [mark(0, 0, inside), mark(1, 0.5)] });
+    const read = "document.querySelector('canvas').getContext('2d').getImageData(given.x, given.y, 1, 1).data[3]";
+    expect(await harness.run(read, await pixelOf('layout.findNode(0)'))).toBe(opacity);
   });
 
   it('paints messages at their share of the way, and losses where they happened', async () => {
