@@ -37,6 +37,11 @@ test("a pass removes the file of an earlier version, but not the user's", async 
   expect(list('old')).toEqual(['ring-kept.yaml']);
 });
 
+test('without the module of the system, a command for the HTML file is offered', async () => {
+  const lines = await fail(filesOf('module/a.ts', 'ring'));
+  expect(lines[1]).toMatch(/ page .*ring\.yaml.* --out .*ring\.html.* --systems MODULE$/);
+});
+
 for (const suffix of ['', ' (2)'])
   test('Vitest tells tests with one title apart', (context) => {
     expect(identifyTest(context, '')).toBe(`Vitest tells tests with one title apart${suffix}`);
