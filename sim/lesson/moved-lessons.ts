@@ -21,7 +21,7 @@ export interface ProgressMove {
   readonly isComplete: boolean;
 }
 
-/** By the id of today's lesson. `cli/lesson/archive/README.md` says when to add one. */
+/** By the id of the later form. `cli/lesson/archive/README.md` says when to add one. */
 export const MOVES: Readonly<Partial<Record<string, ProgressMove>>> = {
   '9ee17da32efc7bbc': {
     lesson: '01-a-key-finds-its-peer',
@@ -113,6 +113,14 @@ export const MOVES: Readonly<Partial<Record<string, ProgressMove>>> = {
     reworded: { 2: { 'Most messages are wasted': 'Most messages are redundant' } },
     keepsAttempts: true,
     isComplete: true,
+  },
+  '5dae8f20ee8bbfb4': {
+    lesson: '09-dead-or-only-silent',
+    from: 'ef16e597c26b45de',
+    steps: [0, 1, 2, 3, 4],
+    reworded: {},
+    keepsAttempts: false,
+    isComplete: false,
   },
   ef16e597c26b45de: {
     lesson: '09-dead-or-only-silent',

@@ -46,15 +46,14 @@ export const zProgress = z.object({
 });
 
 /**
- * The progress in one lesson; without any, what still counts of that in its earlier form.
+ * The progress in one lesson; without any, what still counts of that in its earlier forms.
  * @param kept the stored progress in all lessons, by their ids. Invalid data counts as no progress.
  */
 export function parseProgress(kept: unknown, id: string): StudentProgress {
-  const storedUnder = (key: string) => z.object({ [key]: zProgress }).safeParse(kept).data?.[key];
-  const own = storedUnder(id);
+  const own = z.object({ [id]: zProgress }).safeParse(kept).data?.[id];
   const move = MOVES[id];
   if (own !== undefined || move === undefined) return own ?? NO_PROGRESS;
-  return moveProgress(storedUnder(move.from) ?? NO_PROGRESS, move);
+  return moveProgress(parseProgress(kept, move.from), move);
 }
 
 function moveProgress({ answers, tries, isDone }: StudentProgress, move: ProgressMove): StudentProgress {
