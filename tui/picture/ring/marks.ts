@@ -168,7 +168,7 @@ export function explainRing({ marks, links = [], cuts = [] }: ShownScene, hasWal
     [[FENCED, WARN], 'partitioned', !hasWall && cuts.some(({ sides }) => sides.length > 0)],
     [['┈', MUTED], 'finger', links.some(({ kind }) => kind === 'known')],
     [[STORED_KEY, MUTED], 'key', marks.some(({ process, label }) => process === undefined && label === '')],
-    [[`${STORED_KEY}n`, MUTED], 'owns n keys', marks.some(({ keyCount }) => keyCount !== undefined)],
+    [[STORED_KEY, MUTED], 'key count', marks.some(({ keyCount }) => keyCount !== undefined)],
     [['─▶', ACCENT], 'message'],
     [['┈▷', ACCENT], 'referral'],
     [['a→b', PLAIN], 'successor'],

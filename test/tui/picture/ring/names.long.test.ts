@@ -86,3 +86,14 @@ test('the numbers of keys in the starter add up to its 100 files', () => {
   expect(counts).toHaveLength(16);
   expect(counts.reduce((sum, count) => sum + count)).toBe(100);
 });
+
+test('in a browser, the labels of two peers that overlap are in the order of the ring', () => {
+  const run = openScenario('start/chord');
+  for (const time of ['19s', '21s', '23s']) {
+    run.press(...at(time));
+    const { texts } = arrangeScene({ ...run.view().scene, marks: addCallouts(run.view().scene) }, BROWSER);
+    // Both pairs are on the right, where the ring runs downwards.
+    const rows = ['n10', 'n5', 'n14', 'n2'].map((name) => texts.find(({ of }) => of?.node.label === name).y);
+    expect(rows, time).toEqual(rows.toSorted((a, b) => a - b));
+  }
+});
