@@ -9,7 +9,6 @@ import { formatQuery, type Measure } from '../../scenario/language/measures.ts';
 import type { Plan } from '../../scenario/plan.ts';
 import type { RawMap } from '../../scenario/syntax/raw.ts';
 import { listTrialCounts } from './measures.ts';
-import type { Study } from './study.ts';
 
 /**
  * For each requested metric, the entries of the scenario's `expect` on which its value depends: a
@@ -19,7 +18,7 @@ export type Requests = Readonly<Record<string, readonly RawMap[]>>;
 
 /** Undefined if the runs of this plan need none. */
 export function buildRequests(
-  { measures, distributions }: Pick<Study, 'measures' | 'distributions'>,
+  { measures, distributions }: { measures: readonly Measure[]; distributions: readonly { measure: Measure }[] },
   plan: Plan,
   listExpectations: (measure: Measure) => readonly RawMap[],
 ): Requests | undefined {
