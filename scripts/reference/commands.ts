@@ -15,6 +15,7 @@ its section of this page.
 
 A scenario is a path, or the name of a shipped one: \`chord-churn\` is \`scenarios/chord-churn.yaml\`, and \`famous/paid-twice\` is a
 [famous bug](../examples/famous/README.md), whose system is loaded with it. \`replay\` and \`page\` take a shipped lesson as \`lessons/NAME\`.
+A path that begins with \`scenarios/\` also means the shipped file, unless your folder has one.
 
 If an output file cannot be written, for example because its folder is missing, the command says so before it runs anything.
 An output file that exists is replaced only if you confirm it, or with \`--force\`. Without a terminal, the command refuses before it
