@@ -21,7 +21,14 @@ writeFiles(folder, {
 
 describe('the scenario of a draft', () => {
   const read = (lesson: string, file: string, overrides: readonly string[] = []) =>
-    withShell(({ err }) => readDraftScenario(lesson, { scenario: { file }, overrides } as Recording, { env, warn: (line) => err.write(line) }), { env });
+    withShell(
+      ({ err }) =>
+        readDraftScenario(lesson, { scenario: { file }, overrides } as Recording, {
+          env,
+          warn: (line) => err.write(line),
+        }),
+      { env },
+    );
 
   test.each([
     ['course/a.recording', 'few.yaml', FEW, ''],
