@@ -50,7 +50,7 @@ describe('R', () => {
 
 it('b keeps a note, a question, the selected process and the open panel', () => {
   const { disk, press, session } = withDisk();
-  press('R', 'enter', 'b', ...type('Here | A note. | And now?'), '5', 'b', ...type('Inspector'));
+  press('R', 'enter', 'b', ...type('Here | A note. | And now?'), '5', 'b', 'tab', ...type('Inspector'));
   session.finish('stopped');
   expect(bookmarksOf(disk.read('test.recording'))).toMatchObject([
     { title: 'Here', note: 'A note.', ask: 'And now?', look: 'greeter-1', panel: null },
