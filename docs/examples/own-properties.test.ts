@@ -16,15 +16,19 @@ fuzz('neighbours agree, and lookups are short', chord, {
       return Math.max(...hops) <= 6 ? null : `a lookup took ${Math.max(...hops)} hops`;
     },
   },
-  eventually: {
-    // About states.
-    'each successor points back': (world) =>
-      eachLive(world, ({ state: { me, successors } }) => {
-        if (successors.length === 0) return 'has not joined';
-        const next = world.process(successors[0].address);
-        return next.state.predecessor?.id === me.id ? null : `is not the predecessor of ${next.name}`;
-      }),
-  },
+  eventually: [
+    'correct results',
+    {
+      // About states.
+      'each successor points back': (world) =>
+        eachLive(world, ({ state: { me, successors } }) => {
+          const [successor] = successors;
+          if (successor === undefined) return 'has not joined';
+          const next = world.process(successor.address);
+          return next.state.predecessor?.id === me.id ? null : `is not the predecessor of ${next.name}`;
+        }),
+    },
+  ],
   runs: 5,
 });
 
