@@ -89,7 +89,7 @@ function endMistake(
   };
 }
 
-/** The open mistakes, without those by or about a peer that has stopped. */
+/** @internal The open mistakes, without those by or about a peer that has stopped. */
 export function dropMistakes({ mistakenSinceUs }: JudgeState, stopped: Address): JudgeState['mistakenSinceUs'] {
   const others = remove(mistakenSinceUs, stopped);
   return entriesOf(others).reduce((all, [origin, times]) => set(all, origin, remove(times, stopped)), others);
@@ -173,7 +173,8 @@ function listMistakes({ judged, before }: Run): Waits {
 }
 
 /** A peer that has deleted a live suspect suspects nobody, but has not recovered. */
-export function listOpenMistakes({ mistakenSinceUs }: JudgeState): readonly RecordedOutage[] {
+export function listOpenMistakes(judgeState: JudgeState): readonly RecordedOutage[] {
+  const { mistakenSinceUs } = judgeState;
   const what = 'a live peer has been suspected or forgotten';
   return entriesOf(mistakenSinceUs).flatMap(([, times]) =>
     entriesOf(times).map(([, sinceUs]) => ({ what, sinceUs, untilUs: null })),

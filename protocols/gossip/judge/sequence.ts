@@ -20,7 +20,8 @@ type Node<T> = readonly T[] | readonly Node<T>[];
 export const EMPTY_SEQUENCE: Sequence<never> = { length: 0, levels: 0, root: [], prefix: { length: 0, fields: {} } };
 
 /** @param index from 0 to length − 1. */
-export function at<T>({ levels, root, prefix }: Sequence<T>, index: number): T {
+export function at<T>(sequence: Sequence<T>, index: number): T {
+  const { levels, root, prefix } = sequence;
   let node = root;
   for (let level = levels; level > 0; level--) node = node[slot(index, level)] as Node<T>;
   const element = node[slot(index, 0)] as T;
@@ -32,7 +33,8 @@ export function last<T>(sequence: Sequence<T>): T | undefined {
   return sequence.length === 0 ? undefined : at(sequence, sequence.length - 1);
 }
 
-export function append<T>({ length, levels, root, prefix }: Sequence<T>, element: T): Sequence<T> {
+export function append<T>(sequence: Sequence<T>, element: T): Sequence<T> {
+  const { length, levels, root, prefix } = sequence;
   const isFull = length === capacity(levels);
   const grown = isFull ? { levels: levels + 1, root: [root] as Node<T> } : { levels, root };
   return {
