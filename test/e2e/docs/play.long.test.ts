@@ -14,7 +14,8 @@ it('the example of controls has a challenge that its solution solves', () => {
 });
 
 it('the solutions of the homework run', () => {
-  const results = scenariosIn('docs/how-to/teach.md').map((text) => tried(text, []));
+  const [_lecture, ...solutions] = scenariosIn('docs/how-to/teach.md');
+  const results = solutions.map((text) => tried(text, []));
   expect(results.map(({ right, hasPassed }) => [right, hasPassed])).toEqual([
     [1, true],
     [1, true],
