@@ -26,7 +26,6 @@ import {
   memberKey,
   newsAfter,
   newsKey,
-  newsOf,
   prefixOf,
   put,
   readUpTo,
@@ -34,6 +33,7 @@ import {
   removePrefix,
   requestsKey,
   scan,
+  scanLast,
   subscriptionsOf,
   type Tables,
   withoutArea,
@@ -268,7 +268,9 @@ function select(
   mark = readUpTo(tables, area, session.user),
 ): OfKind<StatementResult, 'news'> {
   const limit = config.readLimit ?? Number.POSITIVE_INFINITY;
-  const found = unread ? newsAfter(tables, area, mark) : newsOf(tables, area);
+  const found = unread
+    ? newsAfter(tables, area, mark, ({ length }) => length >= limit)
+    : scanLast(tables.news, prefixOf(area), limit + 1);
   const from = unread ? 0 : Math.max(0, found.length - limit);
   const news = found.slice(from, from + limit);
   const last = news.at(-1)?.id ?? 0;

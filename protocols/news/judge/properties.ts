@@ -1,6 +1,6 @@
 /** The invariants and liveness properties, and the flaws that violate them. */
 
-import { type Address, isCorrected, type Property, type Violation } from '../../../sim/protocol.ts';
+import { type Address, isCorrected, memoize, type Property, type Violation } from '../../../sim/protocol.ts';
 import { lastStopUs } from '../../common/victims.ts';
 import { processesWithRole, violation } from '../../common/world.ts';
 import { groups, has, keysOf, SEPARATOR, scan, type Table, type Tables } from '../database/tables.ts';
@@ -142,11 +142,14 @@ function checkAreaHistories(world: NewsWorld, judgeState: JudgeState): Violation
 
 // --- Nothing outlives its area ---
 
+/** Most changes of the judge's state leave these tables as they are. */
+const listAreas = memoize((table: Table<unknown>) => groups(table, SEPARATOR));
+
 function checkOrphans(tables: Tables): Violation | null {
   const missing = (area: string) => !has(tables.areas, area);
   const byArea = { news: tables.news, subscriptions: tables.subscriptions, 'read marks': tables.marks };
   for (const [what, table] of Object.entries<Table<unknown>>(byArea)) {
-    const area = groups(table, SEPARATOR).find(missing);
+    const area = listAreas(table).find(missing);
     if (area !== undefined) return violation(`there are ${what} of ${area}, which does not exist`);
   }
   const assigned = keysOf(tables.assignments).find(missing);

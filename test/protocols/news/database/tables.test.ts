@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Statement } from '../../../../protocols/news/database/statements.ts';
 import {
+  changedRows,
   EMPTY_TABLE,
   EMPTY_TABLES,
   get,
@@ -11,10 +12,10 @@ import {
   newsKey,
   put,
   remove,
-  removedRows,
   removePrefix,
   requestsKey,
   scan,
+  scanLast,
   type Table,
 } from '../../../../protocols/news/database/tables.ts';
 import { execute } from '../../../../protocols/news/database/transactions.ts';
@@ -49,6 +50,11 @@ function applyToMap(map: Map<string, number>, command: Command): void {
       if (command.kind === 'remove' ? name === command.key : name.startsWith(command.key)) map.delete(name);
 }
 
+/** Each prefix has rows in several chunks. */
+const largeTable = fc
+  .array(fc.tuple(key, fc.nat()), { maxLength: 600, size: 'max' })
+  .map((rows) => rows.reduce((table, [name, row]) => put(table, name, row), EMPTY_TABLE as Table<number>));
+
 const sorted = (map: Map<string, number>) => [...map].sort(([a], [b]) => (a < b ? -1 : 1));
 
 describe('a table', () => {
@@ -77,13 +83,34 @@ describe('a table', () => {
     );
   });
 
-  test('finds the rows that another version no longer has', () => {
+  test('finds the rows that another version has replaced or removed', () => {
     fc.assert(
-      fc.property(fc.array(command, { maxLength: 150 }), fc.array(command, { maxLength: 20 }), (first, then) => {
-        const before = first.reduce(applied, EMPTY_TABLE as Table<number>);
+      fc.property(largeTable, fc.array(command, { maxLength: 20 }), (before, then) => {
         const after = then.reduce(applied, before);
-        const gone = keysOf(before).filter((name) => get(after, name) === undefined);
-        expect(removedRows(before, after)).toEqual(gone.map((name) => get(before, name)));
+        const pairs = keysOf(before).map((name) => ({ old: get(before, name), now: get(after, name) }));
+        expect(changedRows(before, after)).toEqual(pairs.filter(({ old, now }) => old !== now));
+      }),
+      { numRuns: runs(150) },
+    );
+  });
+
+  test('gives the last rows of a prefix', () => {
+    fc.assert(
+      fc.property(largeTable, fc.constantFrom('a|', 'b|', 'c|', 'x'), (table, prefix) => {
+        const all = scan(table, prefix);
+        for (let count = 1; count <= all.length + 1; count++)
+          expect(scanLast(table, prefix, count)).toEqual(all.slice(-count));
+      }),
+      { numRuns: runs(150) },
+    );
+  });
+
+  test('ends a scan within a chunk of the rows that are enough', () => {
+    fc.assert(
+      fc.property(largeTable, fc.integer({ min: 1, max: 70 }), (table, count) => {
+        const found = scan(table, '', 'a|030', ({ length }) => length >= count);
+        expect(found.slice(0, count)).toEqual(scan(table, '', 'a|030').slice(0, count));
+        expect(found.length).toBeLessThan(count + 32);
       }),
       { numRuns: runs(150) },
     );

@@ -95,6 +95,16 @@ describe('a reading with a limit', () => {
     expect([ids(first), ids(second), ids(third)]).toEqual([[1, 2], [3, 4], [5]]);
   });
 
+  test.each([0, 1])('pages through 100 news in many chunks, of which %i were read before', (known) => {
+    let tables = publishing(read(publishing(loggedIn, known), true).tables, 100 - known);
+    for (let first = known + 1; first < 99; first += 2) {
+      expect(ids(read(tables, false))).toEqual([99, 100]);
+      const page = read(tables, true);
+      expect(ids(page)).toEqual([first, first + 1]);
+      tables = page.tables;
+    }
+  });
+
   test('delivers the newest of all news, and marks nothing as read that it left out', () => {
     const all = read(publishing(loggedIn, 5), false);
     expect(ids(all)).toEqual([4, 5]);

@@ -177,6 +177,18 @@ test.each([
   expect(harness.rate('user2', which === 'all' ? ALL : UNREAD, shown(...ids))).toBe(verdict);
 });
 
+test.each([3, 16, 17, 40, 99])('with a limit and 100 unread news, a reading that skips to %i is stale', (id) => {
+  const harness = new JudgeHarness({ readLimit: 2 }).publish(100);
+  mark(harness, id - 3);
+  expect(harness.rate('user2', UNREAD, shown(id - 2, id))).toBe(leavesOut(id - 1));
+});
+
+test.each([15, 16, 17, 40])('with 100 unread news, a reading that marks one more than its %i has lost it', (limit) => {
+  const harness = new JudgeHarness({ readLimit: limit }).publish(100);
+  const page = shown(...Array.from({ length: limit }, (_, index) => index + 1));
+  expect(harness.rate('user2', UNREAD, page, () => mark(harness, limit + 1))).toBe(neverGot(limit + 1));
+});
+
 describe('unread news', () => {
   test.each([
     [1, 'correct'],
