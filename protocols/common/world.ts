@@ -18,15 +18,14 @@ interface WithRoles extends ProtocolTypes {
 
 type InRole<S, Role> = S extends { readonly role: Role } ? S : never;
 
-/** The live processes of that role with addresses from `first` to `end` − 1, and their states. */
+/** The live processes of that role and their states. @param among narrows the search to these addresses. */
 export function liveIn<P extends WithRoles, Role extends P['State']['role']>(
   world: World<P>,
   role: Role,
-  first: Address,
-  end: Address,
+  among = listCandidates(world),
 ): readonly (readonly [Address, InRole<P['State'], Role>])[] {
   const live: (readonly [Address, InRole<P['State'], Role>])[] = [];
-  for (let address = first; address < end; address++) {
+  for (const address of among) {
     if (!world.alive(address)) continue;
     const { state } = world.process(address);
     if (state.role === role) live.push([address, state as InRole<P['State'], Role>]);
@@ -34,14 +33,22 @@ export function liveIn<P extends WithRoles, Role extends P['State']['role']>(
   return live;
 }
 
+/** The addresses that may be live. A check that visited all dead processes would make long churn quadratic. */
+function listCandidates<P extends ProtocolTypes>(world: World<P>): readonly Address[] {
+  return world.listLive?.() ?? allAddresses(world);
+}
+
 /** The addresses of all processes that ever existed. */
 export function allAddresses({ size }: { readonly size: number }): Address[] {
-  return Array.from({ length: size }, (_, address) => address);
+  // Checks call this after most events, and `Array.from` is many times slower.
+  const all: Address[] = [];
+  for (let address = 0; address < size; address++) all.push(address);
+  return all;
 }
 
 export function liveProcesses<P extends ProtocolTypes>(world: World<P>): readonly ProcessView<P>[] {
   const live: ProcessView<P>[] = [];
-  for (let address = 0; address < world.size; address++) if (world.alive(address)) live.push(world.process(address));
+  for (const address of listCandidates(world)) if (world.alive(address)) live.push(world.process(address));
   return live;
 }
 

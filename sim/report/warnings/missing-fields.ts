@@ -110,6 +110,7 @@ function watchWorld({ world, plan }: Simulation, reads: Reads, operations: numbe
     inFlight: () => world.inFlight(),
     pending: () => watchRecords(world.pending()),
     ended: () => watchRecords(world.ended()),
+    listLive: () => indices(size).filter((address) => world.alive(address)),
     logicalSpan: () => null,
     uncorrected: plan.uncorrected ?? [],
   };

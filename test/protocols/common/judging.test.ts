@@ -53,7 +53,8 @@ describe('the world', () => {
     expect(allAddresses(world)).toEqual([0, 1, 2, 3, 4]);
     expect(liveProcesses(world).map(({ name }) => name)).toEqual(['hub', 'ana', 'ben', 'tom']);
     expect(processesWithRole(world, 'peer').map(({ name }) => name)).toEqual(['ana', 'ben', 'eva', 'tom']);
-    expect(liveIn(world, 'peer', 0, 4)).toEqual([
+    expect(liveIn(world, 'peer').map(([address]) => address)).toEqual([1, 2, 4]);
+    expect(liveIn(world, 'peer', [0, 1, 2, 3])).toEqual([
       [1, { role: 'peer' }],
       [2, { role: 'peer' }],
     ]);

@@ -13,3 +13,19 @@ test.each(['50ms', '{ uniform: [20ms, 90ms] }'])('the first and the wanted messa
   for (const count of [0, 1, 10, 500])
     expect(run.findInFlight(isWanted, count)).toEqual(all.filter((each, index) => index < count || isWanted(each)));
 });
+
+test('the list of live processes follows churn, restarts and a rewind', () => {
+  const churn =
+    'churn: { joins: 1/s, crashes: 1/s }\nfaults: [{ rate: 1/s, crash: { nodes: any, restart: after 2s } }]';
+  const run = new Simulation(loadText(`system: greeters\nnodes: 12\nduration: 20s\n${churn}`).plan);
+  const { world } = run;
+  const scanAll = () => Array.from({ length: world.size }, (_, address) => address).filter((each) => world.alive(each));
+  const start = run.snapshot();
+  for (let us = 0; us <= 20_000_000; us += 100_000) {
+    run.runUntil(us);
+    expect(world.listLive()).toEqual(scanAll());
+  }
+  expect(scanAll().length).toBeLessThan(world.size);
+  run.restore(start);
+  expect(world.listLive()).toEqual(scanAll());
+});

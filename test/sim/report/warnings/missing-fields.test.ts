@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { liveProcesses as listInJudges } from '../../../../protocols/common/world.ts';
 import { liveProcesses, Simulation, type System } from '../../../../sim/index.ts';
 import { loadText } from '../../../support/load-text.ts';
 import { collectWarnings } from '../../../support/sim/warnings.ts';
@@ -35,6 +36,7 @@ test.each([
     (world) => world.ended().every(({ issuer, outcome }) => outcome.value <= world.process(issuer).state.count),
   ],
   ['asks whether a field exists', (world) => !('leader' in world.process(0).state)],
+  ['lists the live processes as the built-in judges do', (world) => listInJudges(world).length > 0],
   ['serializes a state', (world) => JSON.stringify(world.process(0).state) !== ''],
   ['has failed', (world) => world.process(0).state.cuont === 0],
 ])('there is no warning about a property that %s', (_, check) => {
