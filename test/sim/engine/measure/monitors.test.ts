@@ -150,6 +150,27 @@ describe('a property', () => {
     });
   });
 
+  test('has intervals that later changes leave alone, in a checkpoint and for a reader', () => {
+    const actions = [crash(1 * S, 1, 1 * S), crash(3 * S, 1, 1 * S)];
+    const simulation = new Simulation(
+      planOf(scripted, { durationUs: 10 * S, expect: watching('all are up'), actions }),
+    );
+    const [first, second] = [0, 2 * S].map((fromUs) => ({ fromUs, untilUs: fromUs + S }));
+    simulation.runUntil(2.5 * S);
+    const checkpoint = simulation.snapshot();
+    const early = watchOf(simulation, 'all are up');
+    for (let round = 0; round < 2; round++) {
+      simulation.run();
+      expect(watchOf(simulation, 'all are up').trueIntervals).toEqual([
+        first,
+        second,
+        { fromUs: 4 * S, untilUs: null },
+      ]);
+      simulation.restore(checkpoint);
+    }
+    expect(early.trueIntervals).toEqual([first, { ...second, untilUs: null }]);
+  });
+
   test('keeps its first and last violation, with the states at that time', () => {
     const simulation = run([
       doing(1 * S, 0, [alarm(1, 1, 'bell'), alarm(2, 2)]),
