@@ -21,10 +21,16 @@ export function withReportOrder<P extends ProtocolTypes, J, Settings, View>(
   };
 }
 
+/** It runs for each sample of the gauges, so it makes no list for each name. */
 function reorder(values: Values, order: ReportOrder): Values {
-  const moved = Object.keys(order).flatMap((name) => (name in values ? order[name] : []));
-  if (!moved.some((name) => name in values)) return values;
-  const names = Object.keys(values);
-  const ordered = names.flatMap((name) => (moved.includes(name) ? [] : [name, ...(order[name] ?? [])]));
-  return Object.fromEntries(ordered.filter((name) => name in values).map((name) => [name, values[name]]));
+  const followers = (name: string) => (name in values ? order[name].filter((next) => next in values) : []);
+  const moved = Object.keys(order).flatMap(followers);
+  if (moved.length === 0) return values;
+  const ordered: Record<string, number> = {};
+  for (const name in values) {
+    if (moved.includes(name)) continue;
+    ordered[name] = values[name];
+    if (name in order) for (const next of followers(name)) ordered[next] = values[next];
+  }
+  return ordered;
 }

@@ -1,5 +1,5 @@
 /** What a run stores beside its metrics, so that `confounders.ts` can tell what else a factor has changed. */
-import { groupBy, sumOf } from '../../base/collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import { allProcesses } from '../../contract/helpers.ts';
 import { findLatency, listMetrics, listSettlingMetrics } from '../../contract/metric-table.ts';
 import type { Kinded } from '../../contract/protocol-types.ts';
@@ -62,12 +62,13 @@ export function readConditions(simulation: Simulation, initial: number): RunCond
 
 function measureUndisturbed(simulation: Simulation): RunConditions['undisturbed'] {
   const { system } = simulation.plan;
-  const byKind = groupBy(simulation.summary().faults.listUndisturbed(), ({ operation }) => (operation as Kinded).kind);
+  const records = simulation.summary().faults.listUndisturbed();
   const entries = listMetrics(system).flatMap(({ name }) => {
-    const { operations = [], onlyGood = false } = findLatency(system, name) ?? {};
-    const timesUs = operations
-      .flatMap((kind) => byKind.get(kind) ?? [])
-      .filter(({ judgement }) => !onlyGood || system.judge.verdicts[judgement?.verdict ?? '']?.good)
+    const latency = findLatency(system, name);
+    if (latency === null) return [];
+    const timesUs = records
+      .filter(({ operation }) => latency.operations.includes((operation as Kinded).kind))
+      .filter(({ judgement }) => !latency.onlyGood || system.judge.verdicts[judgement?.verdict ?? '']?.good)
       .map(({ startUs, endUs }) => Number(endUs) - startUs);
     const distribution = timesUs.length < MIN_UNDISTURBED ? null : summarizeDistribution(timesUs);
     if (distribution === null) return [];
