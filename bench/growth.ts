@@ -24,6 +24,12 @@ const VARIANTS = {
 /** Each scenario has 20 nodes and lasts 3 minutes. */
 const SIZES = { usual: [], '10 × nodes': ['nodes=200'], '10 × duration': ['duration=30m'] };
 
+const PAIRS = [
+  ['rate', 'duration'],
+  ['nodes', 'rate'],
+  ['churn', 'duration'],
+];
+
 const FILES = 2_000;
 
 /** The settings for this many files on 20 nodes. The files of news are items, which clients publish. */
@@ -54,7 +60,7 @@ export const GROWTH = [
   { name: 'growth-load', description: 'only the files and the request rate', tables: [measureLoads], onRequest: true },
   {
     name: 'growth-pairs',
-    description: 'only the pairs: two sizes, each four times as large',
+    description: 'only the pairs: two sizes, each doubled',
     tables: [measurePairs],
     onRequest: true,
   },
@@ -97,27 +103,32 @@ async function* measureLoads(run: Run, rounds: number): AsyncIterable<string> {
 /**
  * A cost such as restarts × versions stays hidden while only one of its factors grows. If the time
  * grows faster than both the messages and their bytes, the simulator is at fault: profile that run.
+ * Both runs of a pair are large: in a run of under a second, noise and the compiler decide the factor.
  */
 async function* measurePairs(run: Run, rounds: number): AsyncIterable<string> {
-  yield* formatHead(['4 × each of', 'seconds', 'time', 'messages', 'bytes']);
-  const churn = (length: string) =>
-    `churn={ sessions: { length: { exponential: ${length} }, downtime: 5s, crashes: 50% } }`;
+  yield* formatHead(['2 × each of', 'seconds', 'time', 'messages', 'bytes']);
   for (const [system, [, variant]] of Object.entries(VARIANTS)) {
-    const usual = [multiplyRates(system, 2), churn('4m'), 'measure.metrics=[bytes sent per node]'];
-    const pairs = {
-      'rate and duration': [multiplyRates(system, 8), 'duration=12m'],
-      'nodes and rate': ['nodes=80', multiplyRates(system, 8)],
-      'churn and duration': [churn('1m'), 'duration=12m'],
-    };
-    const settings = [EMPTY_RUN, usual, ...Object.values(pairs).map((pair) => [...usual, ...pair])];
-    const [empty, first, ...larger] = await measureInTurn(listContenders(run, system, variant, settings), rounds);
-    for (const [index, name] of Object.keys(pairs).entries()) {
-      const seconds = netSeconds(larger[index], empty);
-      const traffic = ['messages', 'bytes'].map((metric) => compareMetric(larger[index], first, metric).median);
-      const factors = [seconds / netSeconds(first, empty), ...traffic].map((factor) => `${factor.toFixed(1)} ×`);
-      yield formatLine([`${system}, ${variant}`, name, seconds.toFixed(1), ...factors]);
+    for (const pair of PAIRS) {
+      const sizes = [3, 6].map((factor) => enlarge(system, { [pair[0]]: factor, [pair[1]]: factor }));
+      const contenders = listContenders(run, system, variant, [EMPTY_RUN, ...sizes]);
+      const [empty, half, full] = await measureInTurn(contenders, rounds);
+      const seconds = netSeconds(full, empty);
+      const traffic = ['messages', 'bytes'].map((metric) => compareMetric(full, half, metric).median);
+      const factors = [seconds / netSeconds(half, empty), ...traffic].map((factor) => `${factor.toFixed(1)} ×`);
+      yield formatLine([`${system}, ${variant}`, pair.join(' and '), seconds.toFixed(1), ...factors]);
     }
   }
+}
+
+/** The settings for a run under churn, in which some sizes are multiplied by these factors. */
+function enlarge(system: string, { rate = 1, duration = 1, nodes = 1, churn = 1 }): readonly string[] {
+  return [
+    multiplyRates(system, 2 * rate),
+    `duration=${3 * duration}m`,
+    `nodes=${20 * nodes}`,
+    `churn={ sessions: { length: { exponential: ${240 / churn}s }, downtime: 5s, crashes: 50% } }`,
+    'measure.metrics=[bytes sent per node]',
+  ];
 }
 
 function listContenders(run: Run, system: string, variant: string, settings: readonly (readonly string[])[]) {
