@@ -36,6 +36,14 @@ function tryLock(file: string): boolean {
 function isAbandoned(file: string): boolean {
   if (Math.abs(Date.now() - lstatSync(file).mtimeMs) > EXPIRY_MS) return true;
   const [pid, host] = readFileSync(file, 'utf8').split(' ');
-  // Signal 0 only tests whether the process exists.
-  return host === hostname() && orNull(() => process.kill(Number(pid), 0)) === null;
+  return host === hostname() && !exists(Number(pid));
+}
+
+/** Signal 0 only tests for the process. That of another user exists, but refuses the signal. */
+function exists(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
+  }
 }

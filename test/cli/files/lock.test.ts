@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
-import { readdirSync, utimesSync, writeFileSync } from 'node:fs';
+import { readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { withLock } from '../../../cli/files/lock.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 
@@ -30,4 +30,17 @@ test.each([
   writeFileSync(file, holder);
   utimesSync(file, time, time);
   expect(await withLock(folder, () => 'written')).toBe('written');
+});
+
+test("the lock of another user's process holds", async () => {
+  const file = join(folder, await withLock(folder, () => readdirSync(folder)[0]));
+  writeFileSync(file, `1 ${hostname()}`);
+  // Root may signal every process, so the test cannot rely on a real refusal.
+  vi.spyOn(process, 'kill').mockImplementation(() => {
+    throw Object.assign(new Error('kill EPERM'), { code: 'EPERM' });
+  });
+  const written = withLock(folder, () => 'written');
+  expect(await Promise.race([written, setImmediate('waits')])).toBe('waits');
+  rmSync(file);
+  expect(await written).toBe('written');
 });
