@@ -60,7 +60,7 @@ function loadRecordingFile(name: string, context: SiteContext, systems: Systems)
   const file = folder.pathOf(name);
   const bytes = readRecordingBytes(file, env);
   const text = decodeTextLossy(bytes);
-  const completed = looksLikeDraft(bytes) && recordDraft(file, readDraft(file, context), systems, context);
+  const completed = looksLikeDraft(bytes) && recordDraft(readDraft(file, bytes, context), systems, context);
   try {
     const run = loadSiteRun(file, completed ? new TextEncoder().encode(recordingText(completed)) : bytes, systems);
     const next = run.lesson?.details.next?.name;

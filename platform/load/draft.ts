@@ -22,27 +22,35 @@ import { portableJoin } from '../process/paths.ts';
 import { withRunErrors } from '../process/run-errors.ts';
 import type { FileContext } from './context.ts';
 import { readScenarioBeside } from './draft-scenario.ts';
-import { loadRecording, readRecordingBytes, warnOfLostEffect } from './read-recording.ts';
+import { loadRecording, warnOfLostEffect } from './read-recording.ts';
 import { fitsInMemory } from './run-size.ts';
 
+export interface Draft {
+  readonly file: string;
+  /** The text of the file, for the lines of errors. A pipe could not be read again. */
+  readonly written: string;
+  readonly given: Recording;
+}
+
 /** The recording of a draft that is played as it is. */
-export function recordDraft(
-  file: string,
-  draft: Recording,
-  systems: ReadonlyMap<string, System>,
-  context: FileContext,
-): Recording {
-  return completeDraft(file, draft, withRecordedOutputs(planDraft(file, draft, systems, context), draft), context);
+export function recordDraft(draft: Draft, systems: ReadonlyMap<string, System>, context: FileContext): Recording {
+  return completeDraft(draft, withRecordedOutputs(planDraft(draft, systems), draft.given), context);
 }
 
 /** @param readScenarioText decides which other files the draft may read. */
-export function readDraft(file: string, context: FileContext, readScenarioText = readScenarioBeside): Recording {
-  const draft = loadRecording(file, context.env, { draft: true });
+export function readDraft(
+  file: string,
+  bytes: Uint8Array,
+  context: FileContext,
+  readScenarioText = readScenarioBeside,
+): Draft {
+  const draft = loadRecording(file, context.env, { draft: true }, bytes);
   if (draft.sheet !== undefined) throw new InputError(`${file}: a submission is not rewritten; submit it again`);
   const text = readScenarioText(file, draft, context);
   // Hosted code runs as it is now.
   const outputs = isRepeatable(draft) ? undefined : draft.outputs;
-  return { ...withSteps(draft), outputs, scenario: { ...draft.scenario, text } };
+  const given = { ...withSteps(draft), outputs, scenario: { ...draft.scenario, text } };
+  return { file, written: decodeTextLossy(bytes), given };
 }
 
 /** A hand-written bookmark of a lecture shows the list of steps, like one that was set after `)`. */
@@ -53,12 +61,8 @@ function withSteps(draft: Recording): Recording {
 }
 
 /** Checks the scenario as strictly as a new one. @throws InputError with the lines of the file that has it. */
-function planDraft(
-  file: string,
-  { scenario, overrides, seed }: Recording,
-  systems: ReadonlyMap<string, System>,
-  { env }: FileContext,
-): Plan {
+function planDraft({ file, written, given }: Draft, systems: ReadonlyMap<string, System>): Plan {
+  const { scenario, overrides, seed } = given;
   const beside = portableJoin(dirname(file), scenario.file);
   const loaded = loadScenario(scenario.text, {
     file: beside,
@@ -68,7 +72,6 @@ function planDraft(
     ...(seed !== null && { seed }),
   });
   if (loaded.ok) return loaded.plan;
-  const written = decodeTextLossy(readRecordingBytes(file, env));
   if (!/^scenario:/m.test(written)) throw new InputError(formatProblems(loaded.problems, scenario.text));
   const block = locatePath(written, ['scenario']);
   const problems = loaded.problems.map((each) =>
@@ -84,14 +87,12 @@ function planDraft(
  * @param readSource by default, the code that a step quotes is not compared with its file.
  */
 export function completeDraft(
-  file: string,
-  given: Recording,
+  { file, written, given }: Draft,
   plan: Plan,
   context: FileContext,
   readSource: ReadSource = () => undefined,
 ): Recording {
   const { exercise } = createLesson(given, '');
-  const written = decodeTextLossy(readRecordingBytes(file, context.env));
   const updated = withRunErrors({ seed: plan.seed }, file, () => {
     const recorded =
       (exercise && validateExercise(exercise, plan.system)) ?? rerecordAll(given, plan, packageJson.version);

@@ -64,9 +64,9 @@ async function loadRecordingOrDraft(file: string, context: LoadContext): Promise
   const bytes = readRecordingBytes(file, context.env);
   if (looksLikeDraft(bytes)) {
     const { readDraft, recordDraft } = await import('./draft.ts');
-    const draft = readDraft(file, context);
-    const { systems } = await systemsForRecording(draft, null, context);
-    return recordDraft(file, draft, systems, context);
+    const draft = readDraft(file, bytes, context);
+    const { systems } = await systemsForRecording(draft.given, null, context);
+    return recordDraft(draft, systems, context);
   }
   // A pipe can be read only once.
   const recording = loadRecording(file, context.env, {}, bytes);

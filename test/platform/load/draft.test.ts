@@ -65,6 +65,26 @@ test.each([
   await expect(load()).rejects.toThrow(`${location}: duration`);
 });
 
+test('a misspelt key does not make a draft look like a truncated recording', async () => {
+  writeFiles(folder, { 'a.recording': writeDraft(FEW).replace('moments:', 'moment:') });
+  await expect(load()).rejects.toThrow(/^a\.recording:3:1: .*"moment"/);
+});
+
+test('the key `lecture` needs no value', async () => {
+  const draft = writeDraft(FEW);
+  const withBraces = await load();
+  writeFiles(folder, { 'a.recording': draft.replace('lecture: {}', 'lecture:') });
+  expect(await load()).toEqual(withBraces);
+});
+
+test('a draft is read only once, as a pipe requires', async () => {
+  writeDraft(FEW, undefined, inline(FEW));
+  const expected = await load();
+  const loading = load();
+  writeFiles(folder, { 'a.recording': '' });
+  expect(await loading).toEqual(expected);
+});
+
 test('a missing space in the draft itself is named', async () => {
   writeDraft(FEW, undefined, 'seed:5\nfile: a.yaml\n');
   await expect(load()).rejects.toThrow(/^a\.recording:4:.*seed: 5/);
