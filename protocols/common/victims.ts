@@ -13,7 +13,7 @@ import {
   type World,
 } from '../../sim/protocol.ts';
 import { get, has, remove, set, type Trie } from './trie.ts';
-import { processesWithRole } from './world.ts';
+import { canRespond, processesWithRole } from './world.ts';
 
 type VersionedTypes = ProtocolTypes & { Config: Versioned };
 
@@ -35,11 +35,6 @@ export function lastStopUs<P extends ProtocolTypes>(world: World<P>, role: strin
   return processesWithRole(world, role).reduce((last, { stoppedAtUs }) => Math.max(last, stoppedAtUs ?? 0), 0);
 }
 
-/** Whether the server is neither down nor paused, and the network connects the two in both directions. */
-export function canRespond<P extends ProtocolTypes>(server: Address, client: Address, world: World<P>): boolean {
-  return world.process(server).status === 'up' && world.reachable(client, server) && world.reachable(server, client);
-}
-
 // --- Stranded clients ---
 
 export interface Strandings {
@@ -55,13 +50,13 @@ export function trackStranded<P extends VersionedTypes>(
   listClients: (world: World<P>) => readonly (readonly [Address, unknown])[],
 ) {
   return <J extends Strandings>(judgeState: J, world: World<P>, isLasting: boolean): J => {
-    if (!isLasting || !isCorrected(world.config, 'takeoversAreFailovers'))
-      return withStranded(judgeState, null, world.nowUs);
+    const mayHaveStranded = isLasting || judgeState.strandedSinceUs != null;
+    if (!mayHaveStranded || !isCorrected(world.config, 'takeoversAreFailovers')) return judgeState;
     const servers = listServers(world);
     let stranded: Trie<number> = null;
     for (const [client] of listClients(world)) {
       const homes = servers.filter(([, { registrations }]) => has(registrations, client));
-      // A partitioned server may have removed the client meanwhile.
+      // Its server may have crashed or removed it meanwhile. It then still waits, also after the fault has ended.
       const sinceUs = get(judgeState.strandedSinceUs ?? null, client) ?? (homes.length > 0 ? world.nowUs : undefined);
       if (sinceUs === undefined || homes.some(([home]) => canRespond(home, client, world))) continue;
       if (servers.some(([server]) => canRespond(client, server, world))) stranded = set(stranded, client, sinceUs);

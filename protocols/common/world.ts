@@ -69,10 +69,14 @@ export function namesOf<P extends ProtocolTypes>(addresses: readonly Address[], 
   return formatNames(addresses.map((address) => nameOf(address, world)));
 }
 
+/** Whether the server is neither down nor paused, and the network connects the two in both directions. */
+export function canRespond<P extends ProtocolTypes>(server: Address, client: Address, world: World<P>): boolean {
+  return world.process(server).status === 'up' && world.reachable(client, server) && world.reachable(server, client);
+}
+
 /** Whether a request and its reply would get through now: both processes run, and no partition is between them. */
 export function canTalk<P extends ProtocolTypes>(a: Address, b: Address, world: World<P>): boolean {
-  const areUp = world.process(a).status === 'up' && world.process(b).status === 'up';
-  return areUp && world.reachable(a, b) && world.reachable(b, a);
+  return world.process(a).status === 'up' && canRespond(b, a, world);
 }
 
 export function violation(message: string, processes: readonly Address[] = []): Violation {

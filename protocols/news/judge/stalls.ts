@@ -3,8 +3,7 @@
  * paused or partitioned, or the database could not commit. Only metrics read them.
  */
 import { type Address, isCorrected } from '../../../sim/protocol.ts';
-import { canRespond } from '../../common/victims.ts';
-import { liveProcesses } from '../../common/world.ts';
+import { canRespond, liveProcesses } from '../../common/world.ts';
 import { keysOf } from '../database/tables.ts';
 import type { State } from '../state.ts';
 import type { NewsWorld } from '../types.ts';
@@ -87,7 +86,7 @@ function findGateway(judgeState: JudgeState, area: string): Address | null {
 }
 
 /** A primary waits for a standby that is in sync. */
-function canCommit(primary: Address, world: NewsWorld): boolean {
+export function canCommit(primary: Address, world: NewsWorld): boolean {
   const { status, state } = world.process(primary);
   if (status !== 'up' || state.role !== 'database' || state.duty !== 'primary') return false;
   const { required, follower } = state.replication;

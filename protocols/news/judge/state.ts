@@ -112,7 +112,7 @@ export interface Bucket {
 export interface JudgeState extends Readonly<typeof EMPTY_JUDGE_STATE> {
   /** @internal Those that have ended are in the order of their ends. */
   readonly stalls?: readonly Stall[];
-  /** For the picture: the primary has changed at least once. */
+  /** @internal For the picture: the primary has changed at least once. */
   readonly hasNewPrimary?: true;
 }
 

@@ -2,6 +2,7 @@
 import type { Address, RichText } from '../../../sim/protocol.ts';
 import { canTalk } from '../../common/world.ts';
 import { get } from '../database/tables.ts';
+import { canCommit } from '../judge/stalls.ts';
 import type { JudgeState } from '../judge/state.ts';
 import type { NewsWorld } from '../types.ts';
 import type { DatabaseView, NewsView, PartView, ServiceView } from './view.ts';
@@ -16,8 +17,6 @@ export interface Primary {
   readonly fault: 'is down' | 'is paused' | 'is isolated' | null;
   /** It acts as the primary, and the other database has done so before. */
   readonly hasTakenOver: boolean;
-  /** It acts as the primary, and does not wait for a standby that has failed. */
-  readonly canCommit: boolean;
 }
 
 export function findPrimary(cluster: NewsView, judged: JudgeState, world: NewsWorld): Primary {
@@ -25,17 +24,15 @@ export function findPrimary(cluster: NewsView, judged: JudgeState, world: NewsWo
   const appointer = arbiter && world.process(arbiter.address).state;
   const address = appointer?.role === 'arbiter' ? appointer.configuration.primary : judged.primary;
   const { status, state } = world.process(address);
-  const withFault = (fault: Primary['fault']) => ({ address, fault, hasTakenOver: false, canCommit: false });
+  const withFault = (fault: Primary['fault']) => ({ address, fault, hasTakenOver: false });
   if (status !== 'up') return withFault(status === 'paused' ? 'is paused' : 'is down');
   if (state.role !== 'database' || state.duty !== 'primary') return withFault(null);
   const callers = [...agents, ...commissions.flatMap(({ replicas }) => replicas)];
   const others = [...callers.map((caller) => caller.address), ...state.databases.filter((each) => each !== address)];
   const live = others.filter((each) => world.alive(each));
   if (live.length > 1 && !live.some((each) => world.reachable(each, address))) return withFault('is isolated');
-  const { required, follower } = state.replication;
-  const canCommit = !required || follower === null || canTalk(address, follower, world);
   const hasTakenOver = address !== state.databases[0] || judged.hasNewPrimary === true;
-  return { address, fault: null, hasTakenOver, canCommit };
+  return { address, fault: null, hasTakenOver };
 }
 
 /** A database that was isolated still acts as the primary, until it learns of its successor. */
@@ -64,7 +61,8 @@ export function describeAreas(cluster: NewsView, judged: JudgeState, primary: Pr
   const out = commissions.filter(
     ({ name, areas }) => get(judged.tables.commissions, name)?.alive === false && areas.length === 0,
   );
-  if (out.length === 0 || !primary.canCommit || !areRoutesUsable(cluster, primary, world)) return [];
+  const hasDatabase = primary.fault === null && canCommit(primary.address, world);
+  if (out.length === 0 || !hasDatabase || !areRoutesUsable(cluster, primary, world)) return [];
   return [[`✓ areas served without ${shorten(out.map(({ name }) => name))}`, 'right']];
 }
 
