@@ -20,10 +20,12 @@ import {
 } from '../../common/durations.ts';
 import { ratio } from '../../common/numbers.ts';
 import { entriesOf, get, remove, set } from '../../common/trie.ts';
+import { versioned } from '../../common/versioned.ts';
 import { liveProcesses } from '../../common/world.ts';
 import { find } from '../by-origin.ts';
 import type { PeerState } from '../state.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
+import * as legacy from './legacy.ts';
 import { INITIAL_JUDGE_STATE, type JudgeState } from './state.ts';
 
 type Metric = MetricSpec<GossipTypes, JudgeState>;
@@ -39,24 +41,29 @@ export function trackDetector(
   world: GossipWorld,
 ): JudgeState {
   let next = judgeState;
-  const outlastsExpiry = isCorrected(world.config, 'missingCasesCount');
-  if (before.suspects !== after.suspects) {
+  if (before.suspects !== after.suspects)
     for (const { origin } of after.suspects)
       if (!find(before.suspects, origin)) next = recordSuspicion(next, peer, origin, world);
-    // A peer that deletes a suspect has not corrected its mistake. It does when it learns the entry again.
-    for (const { origin, sinceUs } of before.suspects)
-      if (outlastsExpiry ? trusts(after, origin) : !find(after.suspects, origin))
-        next = endMistake(next, peer, origin, world, sinceUs);
-  }
-  if (!outlastsExpiry || world.config.suspicionUs === null) return next;
-  if (after.store.length > before.store.length)
-    for (const [origin] of entriesOf(next.mistakenSinceUs))
-      if (trusts(after, Number(origin))) next = endMistake(next, peer, Number(origin), world);
-  if (after.store.length < before.store.length)
-    for (const { origin } of before.store)
-      if (!find(after.store, origin) && trusts(before, origin)) next = recordExpiry(next, peer, origin, world);
-  return next;
+  return trackTrust(next, peer, before, after, world);
 }
+
+/** A peer that deletes a suspect has not corrected its mistake. It does when it learns the entry again. */
+const trackTrust = versioned(
+  (judgeState: JudgeState, peer: Address, before: PeerState, after: PeerState, world: GossipWorld): JudgeState => {
+    let next = judgeState;
+    if (before.suspects !== after.suspects)
+      for (const { origin } of before.suspects) if (trusts(after, origin)) next = endMistake(next, peer, origin, world);
+    if (world.config.suspicionUs === null) return next;
+    if (after.store.length > before.store.length)
+      for (const [origin] of entriesOf(next.mistakenSinceUs))
+        if (trusts(after, Number(origin))) next = endMistake(next, peer, Number(origin), world);
+    if (after.store.length < before.store.length)
+      for (const { origin } of before.store)
+        if (!find(after.store, origin) && trusts(before, origin)) next = recordExpiry(next, peer, origin, world);
+    return next;
+  },
+  legacy.trackTrust,
+);
 
 function trusts({ store, suspects }: PeerState, origin: Address): boolean {
   return find(store, origin) !== undefined && find(suspects, origin) === undefined;
@@ -70,21 +77,14 @@ function recordSuspicion(judgeState: JudgeState, peer: Address, origin: Address,
   return { ...judgeState, falseSuspicions: falseSuspicions + 1, mistakenSinceUs: set(mistakenSinceUs, origin, times) };
 }
 
-/** @param ownSinceUs the start on the peer's own clock, from which early versions counted. */
-function endMistake(
-  judgeState: JudgeState,
-  peer: Address,
-  origin: Address,
-  world: GossipWorld,
-  ownSinceUs?: number,
-): JudgeState {
+function endMistake(judgeState: JudgeState, peer: Address, origin: Address, world: GossipWorld): JudgeState {
   const { endedAtUs, mistakenSinceUs, mistakes } = judgeState;
   const times = get(mistakenSinceUs, origin) ?? null;
-  const sinceUs = isCorrected(world.config, 'downtimeIsNoMistake') ? get(times, peer) : ownSinceUs;
+  const sinceUs = get(times, peer);
   if (sinceUs === undefined || get(endedAtUs, origin) !== undefined) return judgeState;
   return {
     ...judgeState,
-    mistakes: addDuration(mistakes, Math.max(0, world.nowUs - sinceUs)),
+    mistakes: addDuration(mistakes, world.nowUs - sinceUs),
     mistakenSinceUs: set(mistakenSinceUs, origin, remove(times, peer)),
   };
 }
@@ -147,6 +147,7 @@ function detectionTime(name: string, summary: (run: Run) => number): Metric {
   return {
     unit: 'us',
     description: `Time from a peer's failure until another peer suspects it: the ${name}.`,
+    ifMissing: 'no dead peer was suspected',
     ifUnended: 'dead peers are still trusted, or were until config.expiry deleted their entries',
     summary,
   };

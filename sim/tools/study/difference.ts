@@ -1,6 +1,13 @@
 /** The paired difference of two cells. */
 import { differenceInterval, type MeanWithInterval } from './intervals.ts';
-import { computeEstimate, DEFAULT_METHOD, type Estimate, intervalFields, type RunObservation } from './statistics.ts';
+import {
+  computeEstimate,
+  DEFAULT_METHOD,
+  type Estimate,
+  intervalFields,
+  type Method,
+  type RunObservation,
+} from './statistics.ts';
 
 /**
  * The mean of `these` minus `those`. Both have the same seeds in the same order (common random
@@ -11,31 +18,37 @@ export function estimateDifference(
   those: readonly RunObservation[],
   method = DEFAULT_METHOD,
 ): Estimate | null {
-  const pairs = these.slice(0, those.length).map((one, run) => [one, those[run]] as const);
-  const both = pairs.filter((pair) => pair.every(({ value }) => value !== null));
-  const differences = both.map(([one, other]) => ({
+  const { pairs, student, newcombe } = comparePairs(these, those, method);
+  if (student === null) return null;
+  const hasTrials = method.isShare && pairs.flat().some(({ trials }) => Number(trials) > 1);
+  if (isTie(student) && !hasTrials) return { ...student, low: null, high: null, halfWidth: null };
+  if (newcombe === null) return student;
+  // Newcombe's interval takes the correlation of a few runs as exact, and Student's is too narrow if
+  // failures are rare. Their union covers at least as often as each.
+  const limit = pairs.flat().every(({ value }) => Number(value) >= 0 && Number(value) <= 1) ? 1 : Infinity;
+  const low = Math.max(-limit, Math.min(newcombe[0], Number(student.low)));
+  const high = Math.min(limit, Math.max(newcombe[1], Number(student.high)));
+  return { ...student, ...intervalFields([low, high]) };
+}
+
+/** The pairs with two values, their difference with Student's interval, and for shares also Newcombe's interval. */
+export function comparePairs(these: readonly RunObservation[], those: readonly RunObservation[], method: Method) {
+  const pairs = these
+    .slice(0, those.length)
+    .map((one, run) => [one, those[run]] as const)
+    .filter((pair) => pair.every(({ value }) => value !== null));
+  const differences = pairs.map(([one, other]) => ({
     value: Number(one.value) - Number(other.value),
     trials: null,
     isUnended: false,
   }));
-  const difference = computeEstimate(differences, { ...method, isShare: false });
-  if (difference === null || difference.runs < 2) return difference;
-  const hasTrials = method.isShare && both.flat().some(({ trials }) => Number(trials) > 1);
-  if (isTie(difference) && !hasTrials && !method.isFormer)
-    return { ...difference, low: null, high: null, halfWidth: null };
-  if (!method.isShare) return difference;
-  const sideOf = (side: 0 | 1) => {
-    const outcomes = both.map((pair) => pair[side]);
+  const student = computeEstimate(differences, { ...method, isShare: false });
+  if (student === null || student.runs < 2 || !method.isShare) return { pairs, student, newcombe: null };
+  const [one, other] = [0, 1].map((side) => {
+    const outcomes = pairs.map((pair) => pair[side]);
     return computeEstimate(outcomes, method) as Estimate & MeanWithInterval;
-  };
-  const [one, other] = [sideOf(0), sideOf(1)];
-  const newcombe = differenceInterval(one, other, correlationOf(one, other, difference));
-  // Newcombe's interval takes the correlation of a few runs as exact, and Student's is too narrow if
-  // failures are rare. Their union covers at least as often as each.
-  const limit = [one, other].every(({ min, max }) => min >= 0 && max <= 1) ? 1 : Number.POSITIVE_INFINITY;
-  const low = Math.max(-limit, Math.min(newcombe[0], Number(difference.low)));
-  const high = Math.min(limit, Math.max(newcombe[1], Number(difference.high)));
-  return { ...difference, ...intervalFields(method.isFormer ? newcombe : [low, high]) };
+  });
+  return { pairs, student, newcombe: differenceInterval(one, other, correlationOf(one, other, student)) };
 }
 
 /** Two differences of small counts are often equal by chance. They then say nothing about the variance. */

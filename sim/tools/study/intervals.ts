@@ -22,7 +22,7 @@ export function studentInterval({ runs, mean, deviation }: Sample, widening = 1)
 }
 
 /** The square of the standard normal quantile for 97.5 %. */
-const Z_SQUARED = 3.8414588206941254;
+export const Z_SQUARED = 3.8414588206941254;
 
 /**
  * Wilson's interval for a proportion, such as that of failed lookups, corrected for overdispersion.
@@ -31,13 +31,12 @@ const Z_SQUARED = 3.8414588206941254;
  * degrees of freedom. That is at most the real size, because few failures say little about the variance.
  *
  * @param trials the number of lookups in all runs; null if it is unknown.
- * @param isFormer see `Method`.
  */
 export function shareInterval(
   { runs, mean, deviation }: Sample,
   trials: number | null,
   widening = 1,
-  isFormer = false,
+  dispersion = kornGraubard,
 ): ConfidenceInterval {
   // The variance of a single trial.
   const single = mean * (1 - mean);
@@ -47,11 +46,13 @@ export function shareInterval(
   const isAlone = single === 0 || trials === runs;
   const observed = isAlone ? 0 : (deviation * deviation) / runs / single;
   const t = observed === 0 ? 0 : studentT95(runs - 1);
-  const c = isFormer
-    ? Z_SQUARED / independent + t * t * Math.max(0, observed - 1 / independent)
-    : Math.max(Z_SQUARED / independent, t * t * observed);
-  return wilson(mean, widening * widening * c);
+  return wilson(mean, widening * widening * dispersion(independent, observed, t));
 }
+
+/** The `c` of `wilson`, from the number of trials, the relative variance of the mean, and Student's quantile. */
+export type Dispersion = (trials: number, observed: number, t: number) => number;
+
+const kornGraubard: Dispersion = (trials, observed, t) => Math.max(Z_SQUARED / trials, t * t * observed);
 
 /**
  * The shares p with (mean − p)² ≤ c·p·(1 − p).
