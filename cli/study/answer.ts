@@ -1,4 +1,4 @@
-/** The answer of a study: what its settings did to the main measure, in one sentence. */
+/** The answer of a study: what its settings did to the main measure in one sentence, and which others changed. */
 import { maxOf, minOf } from '../../sim/base/collections.ts';
 import { listSome } from '../../sim/files/reading.ts';
 import { displayEstimate } from '../../sim/tools/study/format.ts';
@@ -8,27 +8,50 @@ import { type Column, listChanges, type Summary } from './summary.ts';
 
 /** Of a longer sweep, the answer names both ends, the minimum and the maximum. */
 const MAX_LEVELS = 5;
+const MAX_OTHERS = 3;
 
 /** Empty for a study that has only the shares of a distribution. */
 export function stateAnswer({ all }: Summary, results: Results): string {
   if (all.length === 0) return '';
-  const [main] = all;
+  const [main, ...others] = all;
   const { cells, distributions } = results.study;
-  const changed = all.filter((column) => listChanges(column).some(({ verdict }) => verdict === 'change'));
-  const isFlat = listChanges(main).length > 0 && changed[0] !== main;
+  const isFlat = listChanges(main).length > 0 && !hasVerdict(main, 'change');
   return [
     results.missing().length > 0 ? 'Answer so far:' : 'Answer:',
     `${describeMain(main)}.`,
     isFlat && (distributions.length > 0 || cells[0].timesUs.length > 0) && 'The curves may still differ.',
-    isFlat &&
-      changed.length > 0 &&
-      `Other measures changed: ${listSome(
-        changed.map(({ name }) => name),
-        3,
-      )}.`,
+    listChanged(others),
+    listUnclear(others),
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+const hasVerdict = (column: Column, verdict: Change['verdict']) =>
+  listChanges(column).some((change) => change.verdict === verdict);
+
+const findLargest = (changes: readonly Change[]) =>
+  changes.reduce((most, each) => (Math.abs(each.size) >= Math.abs(most.size) ? each : most));
+
+/** Shares come first: a system that fails more requests often looks better in the main measure. */
+function listChanged(columns: readonly Column[]): string {
+  const changes = columns
+    .filter((column) => hasVerdict(column, 'change'))
+    .sort((a, b) => Number(b.scale.unit === '%') - Number(a.scale.unit === '%'))
+    .map((column) => {
+      const all = listChanges(column);
+      const { text, size } = findLargest(all);
+      return `${column.name} (${all.length > 1 && Number.isFinite(size) ? 'up to ' : ''}${text})`;
+    });
+  return changes.length === 0 ? '' : `Other measures changed: ${listSome(changes, MAX_OTHERS)}.`;
+}
+
+/** Without these, the list of changes would read as complete. */
+function listUnclear(columns: readonly Column[]): string {
+  const names = columns
+    .filter((each) => hasVerdict(each, 'unclear') && !hasVerdict(each, 'change'))
+    .flatMap(({ name, rows }) => (rows.some(({ estimate, result }) => estimate && result.needed > 1) ? name : []));
+  return names.length === 0 ? '' : `Unclear: ${listSome(names, MAX_OTHERS)}.`;
 }
 
 /** How to decide the unclear changes of the main measure; may be empty. Other measures often have no effect to find. */
@@ -47,8 +70,11 @@ function describeMain(column: Column): string {
   if (rows.every(({ estimate }) => estimate === null)) return `${name} has no value`;
   if (rows.length === 1) return `${name} is ${describeRow(column, 0)}`;
   const varied = [...new Set(listChanges(column).map(({ factor }) => factor))].sort((a, b) => a - b);
-  if (varied.length > 1)
-    return `the change in ${column.name} is ${joinClauses(varied.map((factor) => describeFactor(column, factor)))}`;
+  if (varied.length > 1) {
+    const hasCaveat = column.entries.some(({ caveat, marks }) => caveat !== '' || marks.length > 0);
+    const changes = joinClauses(varied.map((factor) => describeFactor(column, factor)));
+    return `the change in ${column.name} is ${changes}${hasCaveat ? '; see the caveats in the table' : ''}`;
+  }
   const values = rows.map(({ estimate }) => (estimate ? displayEstimate(estimate, scale).value : Number.NaN));
   const known = values.filter((value) => !Number.isNaN(value));
   const extremes = [values.indexOf(minOf(known)), values.lastIndexOf(maxOf(known))];
@@ -75,9 +101,10 @@ function describeRow({ rows, entries, scale }: Column, row: number, level?: stri
   const remarks = [
     level === undefined && interval,
     caveat,
-    ...changes.map(({ text, verdict, paired }) =>
-      scale.isMedian && verdict === 'change' && paired ? `mean ${text}` : text,
-    ),
+    ...changes.map(({ text, verdict, paired, isEqual }) => {
+      if (verdict === 'unclear' && isEqual) return 'equal so far, but unclear';
+      return scale.isMedian && verdict === 'change' && paired ? `mean ${text}` : text;
+    }),
     marks.length > 0 && 'see the warning',
   ].filter(Boolean);
   return `${number}${level === undefined ? '' : ` with ${level}`}${remarks.length > 0 ? ` (${remarks.join(', ')})` : ''}`;
@@ -90,7 +117,7 @@ const formatQuantity = (value: string, unit: string) =>
 function describeFactor(column: Column, factor: number): string {
   const { name } = column.factors[factor];
   const changes = listChanges(column).filter((change) => change.factor === factor);
-  const largest = changes.reduce((most, each) => (Math.abs(each.size) >= Math.abs(most.size) ? each : most));
+  const largest = findLargest(changes);
   if (largest.verdict !== 'change')
     return `${changes.some(({ verdict }) => verdict === 'unclear') ? 'unclear' : 'negligible'} for ${name}`;
   const sign = Math.sign(largest.size);

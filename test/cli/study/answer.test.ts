@@ -46,7 +46,35 @@ test.each([
 test('an answer without a change names the measures that have one', () => {
   const study = 'vary: { nodes: [2, 3] }\nrepeat: 5\nmeasure: [path length, members, time-outs]';
   const [answer] = conclude(study, (set) => ({ values: { 'path length': 1, members: nodesIn(set), 'time-outs': 1 } }));
-  expect(answer).toMatch(/changed: members\.$/);
+  expect(answer).toMatch(/changed: members \(\+50%\)\.$/);
+});
+
+test('an answer with shorter paths first says that fewer lookups were correct', () => {
+  const study = 'vary: { nodes: [2, 3] }\nrepeat: 5\nmeasure: [path length, members, lookups correct]';
+  const [answer] = conclude(study, (set) => {
+    const share = nodesIn(set) === 2 ? 1 : 0.5;
+    return {
+      values: { 'path length': 4 * share, members: nodesIn(set), 'lookups correct': share, 'lookups judged': 900 },
+    };
+  });
+  expect(answer).toMatch(/changed: lookups correct \(-50 points\), members/);
+});
+
+test('an answer without a change does not pass over a measure that may have one', () => {
+  const study = 'vary: { nodes: [2, 3, 4] }\nrepeat: 5\nmeasure: [path length, members, convergence time]';
+  const [answer] = conclude(study, (set, seed) => ({
+    values: { 'path length': 1, members: nodesIn(set), 'convergence time': seed === 1 ? 10 ** nodesIn(set) : 1 },
+  }));
+  expect(answer).toMatch(/changed: members \(up to ×2\)\. Unclear: convergence time\.$/);
+});
+
+test.each([
+  [[4, 4], false],
+  [[4, undefined], true],
+])('the answer of two factors points to the runs that lack a value: %j', (values, isMarked) => {
+  const study = 'vary: { nodes: [2, 3], config.successors: [1, 4] }\nrepeat: 2\nmeasure: path length';
+  const [answer] = conclude(study, (_, seed) => ({ values: { 'path length': values[seed - 1] } }));
+  expect(answer.includes('caveat')).toBe(isMarked);
 });
 
 test.each([
