@@ -39,3 +39,12 @@ it.each([
     expect(distance(labelOf(4), ring ?? expect.unreachable())).toBeLessThan(ring?.radius ?? 0);
   },
 );
+
+it.each([
+  ['primary', 2],
+  ['standby', 1],
+])('the node "standby" with the note "%s" has %i texts in the web UI', (note, count) => {
+  const one = sceneWith({ marks: [markWith({ process: 0, label: 'standby', note })] });
+  const { texts } = arrangeScene(one, { width: 60, height: 50, isTerminal: false, widthOf: ({ length }) => length });
+  expect(texts).toHaveLength(count);
+});
