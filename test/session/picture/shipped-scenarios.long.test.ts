@@ -5,12 +5,14 @@ import { plainText } from '../../../session/picture/legend.ts';
 import type { ShownScene } from '../../../session/picture/scene.ts';
 import { type Plan, Simulation } from '../../../sim/index.ts';
 import { arrangePanels } from '../../../tui/screen/layout.ts';
+import { isFull } from '../../support/long.ts';
 import { scenariosFor } from '../../support/shipped.ts';
 import { finishExplaining, MIDDLE, openScenario, SMALL } from '../../support/ui/open-scenario.ts';
 
 const EXAMPLES = ['docs/examples/lock/lock.yaml', 'docs/examples/kademlia/partition.yaml', 'docs/examples/ping.yaml'];
 const WITH_ARROWS = [...scenariosFor('arrows'), ...EXAMPLES];
-const EXPLAINED = [...scenariosFor('explanation'), ...EXAMPLES];
+/** The templates of hunts have so many faults that `why` takes seconds for each. */
+const EXPLAINED = [...scenariosFor('explanation').filter((file) => isFull || !file.includes('/hunt/')), ...EXAMPLES];
 
 const MOST_EVENTS = 40_000;
 
