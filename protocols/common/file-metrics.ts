@@ -52,6 +52,17 @@ export function copiesPerFile<Run>(listCopies: (run: Run) => readonly unknown[])
   return { name: 'copies per file', setBy, read: (run: Run) => count(listCopies(run)) };
 }
 
+/** For `dependsOn`. @param setting the one that counts these servers, such as `superpeers`. */
+export function liveServers<Run>(setting: string, listLive: (run: Run) => readonly unknown[]) {
+  const advice = `With fewer ${setting}, a search has fewer to ask, so a crash can make it cheaper.`;
+  return {
+    name: `live ${setting} at the end`,
+    setBy: [setting, 'participants'],
+    advice,
+    read: (run: Run) => listLive(run).length,
+  };
+}
+
 /** `request latency` alone, for a system whose clients read something other than files. */
 export function latencyMetric<P extends ProtocolTypes, J>(
   operations: readonly P['Operation']['kind'][],

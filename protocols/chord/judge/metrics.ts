@@ -198,8 +198,8 @@ const TABLE: Readonly<Record<string, Metric>> = {
 
 /** In a run without files, these gauges say nothing. */
 function aboutKeys(metrics: Readonly<Record<string, Metric>>): Readonly<Record<string, Metric>> {
-  const dependsOn = { name: 'stored keys', setBy: ['files', 'upload'], read: (run: Run) => storedCount(run.judged) };
-  const common = { needs: 'keys per peer', dependsOn };
+  const stored = { name: 'stored keys', setBy: ['files', 'upload'], read: (run: Run) => storedCount(run.judged) };
+  const common = { needs: 'keys per peer', dependsOn: [stored] };
   return Object.fromEntries(Object.entries(metrics).map(([name, each]) => [name, { ...each, ...common }]));
 }
 

@@ -10,6 +10,7 @@ import { maximum, ratio } from '../../common/numbers.ts';
 import { liveProcesses } from '../../common/world.ts';
 import { estimateOf, hasStopped } from '../extensions/push-sum.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
+import { IN_PUSH_SUM_ROUNDS } from './rounds.ts';
 import type { JudgeState } from './state.ts';
 
 /** An estimate with a smaller relative error counts as accurate. */
@@ -32,14 +33,14 @@ export const ACCURACY_METRICS: Readonly<Record<string, Metric>> = {
     gauge: shareStopped,
   },
   'rounds until accurate': {
-    unit: 'rounds',
+    ...IN_PUSH_SUM_ROUNDS,
     description: 'Rounds of push-sum until all estimates stay within 1 % of the mean.',
     wholeRun: true,
     watches: 'means accurate',
     summary: roundsUntilAccurate,
   },
   'rounds until the last stop': {
-    unit: 'rounds',
+    ...IN_PUSH_SUM_ROUNDS,
     description: 'Rounds of push-sum until the last peer stopped. Peers that never stopped do not count.',
     wholeRun: true,
     summary: roundsUntilLastStop,

@@ -1,6 +1,6 @@
 /**
- * What some times leave out by definition. Correct protocols have such cases too, as when a rumor
- * dies out. So these times keep their values, and a warning names the rest.
+ * What some metrics leave out by definition. Correct protocols have such cases too, as when a rumor
+ * dies out. So these metrics keep their values, and a warning names the rest.
  */
 import { counted, formatNumber, type RunSummary, type Symptom } from '../../../sim/protocol.ts';
 import { MAX_LEFT_OUT } from '../../common/durations.ts';
@@ -20,6 +20,7 @@ const nameTimesTo = (percent: number) => [`time to ${percent}%`, `rounds to ${pe
 export function listOmissions(run: Run): readonly Symptom[] {
   return [
     ...findDeadUpdates(run),
+    ...findLaterRumors(run),
     ...findExtinction(run),
     ...findExpired(run),
     ...findUnstopped(run),
@@ -40,6 +41,15 @@ function findDeadUpdates(run: Run): readonly Symptom[] {
       metrics: nameTimesTo(percent),
     };
   });
+}
+
+/** Each version is a new rumor, and makes up for the earlier ones. Their residue is far below that of a textbook. */
+function findLaterRumors({ world: { config }, judged }: Run): readonly Symptom[] {
+  if (config.strategy !== 'rumor' || config.t1Us === null) return [];
+  if (entriesOf(judged.origins).every(([, { made }]) => made.length <= 1)) return [];
+  const evidence = 'The residue leaves out the peers that missed a rumor, but got a later update of its origin.';
+  const remedy = { 'config.updates': 'once', 'config.maxAge': '1h' };
+  return [{ subject: 'residue', evidence, remedy, metrics: ['residue'] }];
 }
 
 function findExtinction({ judged }: Run): readonly Symptom[] {

@@ -25,7 +25,11 @@ export function findRelapses({ simulation, isRead }: AssessedRun): readonly Symp
     return {
       subject,
       evidence: `"${subject}" is not the time of a repair: the system had recovered at ${format(relapse.heldUs)}, and broke again without a new fault, last at ${format(relapse.brokeUs)}.`,
-      remedy: `If "${watches}" has an \`eventually\` deadline, "${nameTimeUntil(watches)}" ends at the first recovery.`,
+      // A study merges the warnings that have the same remedy.
+      remedy:
+        subject === nameTimeUntil(watches)
+          ? 'With an `eventually` deadline, this time ends at the first recovery.'
+          : `If "${watches}" has an \`eventually\` deadline, "${nameTimeUntil(watches)}" ends at the first recovery.`,
       metrics: [subject],
     };
   });

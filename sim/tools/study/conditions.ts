@@ -26,9 +26,13 @@ export interface RunConditions {
   readonly refused: number;
   /** Whether neither service times nor bandwidths limit the capacity. */
   readonly isUnlimited: boolean;
+  /** Whether there is a workload, and none of its rates grows with the number of nodes. */
+  readonly hasTotalRates: boolean;
   /** The quantities in `dependsOn` of the system's metrics, by name. */
   readonly own: Readonly<Record<string, number>>;
-  /** The measured times that begin at an event of churn, at a restart or at the end of a pause. */
+  /** When each of the measured recovery times begins. */
+  readonly clockStartsUs: Readonly<Record<string, number>>;
+  /** Those that begin at an event of churn, at a restart or at the end of a pause. */
   readonly lateClocks: readonly string[];
   /** For each latency: its statistics over the requests without a recent fault. Empty in a run without faults. */
   readonly undisturbed: Readonly<Record<string, Partial<Record<Statistic, number>>>>;
@@ -53,8 +57,9 @@ export function readConditions(simulation: Simulation, initial: number): RunCond
     // Without a fault, a host refuses only until its process has started.
     refused: lastDisturbanceUs === null ? 0 : counters.refused,
     isUnlimited: plan.processing === undefined && !mayLimitBandwidth(plan),
+    hasTotalRates: plan.workload.length > 0 && !plan.workload.some(({ perNode }) => perNode),
     own: Object.fromEntries([...own].map((each) => [each.name, each.read(summary)])),
-    lateClocks: listLateClocks(simulation),
+    ...readClocks(simulation),
     undisturbed: lastDisturbanceUs === null ? {} : measureUndisturbed(simulation),
     fallback: plan.system.judge.findFallback?.(summary.judged, summary.world),
   };
@@ -78,13 +83,16 @@ function measureUndisturbed(simulation: Simulation): RunConditions['undisturbed'
   return Object.fromEntries(entries);
 }
 
-function listLateClocks(simulation: Simulation): readonly string[] {
+function readClocks(simulation: Simulation): Pick<RunConditions, 'clockStartsUs' | 'lateClocks'> {
   const { plan, lastDisturbanceUs } = simulation;
-  const timed = listSettlingMetrics(plan.system).filter(
-    (metric) =>
-      asksForMetric(plan, metric.name) && findSettlingStart(metric, plan, simulation).startUs === lastDisturbanceUs,
-  );
-  return timed.length > 0 && endsWithMembership(simulation) ? timed.map(({ name }) => name) : [];
+  const starts = listSettlingMetrics(plan.system)
+    .filter(({ name }) => asksForMetric(plan, name))
+    .map((metric) => [metric.name, findSettlingStart(metric, plan, simulation).startUs] as const);
+  const late = starts.flatMap(([name, us]) => (us === lastDisturbanceUs ? name : []));
+  return {
+    clockStartsUs: Object.fromEntries(starts),
+    lateClocks: late.length > 0 && endsWithMembership(simulation) ? late : [],
+  };
 }
 
 function endsWithMembership({ plan, world, lastDisturbanceUs }: Simulation): boolean {

@@ -18,8 +18,8 @@ const MASKING_RATIO = 1.5;
 export function describeConfounders(study: Study, cells: readonly CellResult[]): readonly string[] {
   const { measures } = study;
   const sweeps = listSweeps(study, cells);
-  const inFirstSweep = [describeFallback, describeDifferences, describeMasking].flatMap((describe) =>
-    sweeps.flatMap((sweep) => describe(sweep, measures)).slice(0, 1),
+  const inFirstSweep = [describeFallback, describeDifferences, describeMasking, describeShiftedClock].flatMap(
+    (describe) => sweeps.flatMap((sweep) => describe(sweep, measures)).slice(0, 1),
   );
   const notes = [...inFirstSweep, ...describeLateClock(cells, measures), ...describeDefaults(sweeps, measures)];
   return notes.slice(0, MAX_NOTES);
@@ -32,6 +32,7 @@ interface Quantity {
   /** Whoever varies one of these keys expects the quantity to change. */
   readonly setBy: readonly string[];
   readonly read: ReadRun;
+  readonly advice?: string;
 }
 
 const POPULATION = ['nodes', 'participants', 'crash', 'crashHost', 'leave', 'join', 'scale'];
@@ -40,7 +41,7 @@ const LIVE: Quantity = { name: 'mean live processes', setBy: POPULATION, read: (
 /** What a measure depends on. A note names only the first that differs. */
 function listQuantities({ metric }: Measure): readonly Quantity[] {
   const own = metric?.dependsOn;
-  if (own !== undefined) return [{ ...own, read: ({ conditions }) => conditions?.own[own.name] }];
+  if (own !== undefined) return own.map((each) => ({ ...each, read: ({ conditions }) => conditions?.own[each.name] }));
   if (metric?.kind !== 'traffic') return [];
   const nodes: ReadRun = ({ values }) => values[`${metric.name} count`];
   const name = metric.shape === 'number' ? 'operations' : 'operations per node';
@@ -64,7 +65,8 @@ function describeDifferences(sweep: Sweep, measures: readonly Measure[]): readon
     .map(({ name, read }) => `${name} ${cells.map((cell) => formatNumber(meanOf(cell, read), 2)).join(' → ')}`);
   const [from, to] = cells.map(({ cell }) => cell);
   const where = `${from.name} and ${to.levels.length > 1 ? to.name : to.levels[sweep.factor].label}`;
-  return [`Also differs between ${where}: ${[...new Set(parts)].join('; ')}. This may explain part of the results.`];
+  const { advice = 'This may explain part of the results.' } = found[0];
+  return [`Also differs between ${where}: ${[...new Set(parts)].join('; ')}. ${advice}`];
 }
 
 // What hides an effect
@@ -96,6 +98,21 @@ function describeMasking({ cells }: Sweep, measures: readonly Measure[]): readon
   });
 }
 
+/** A part of the work is done while a partition lasts, so the recovery from a longer one may look faster. */
+function describeShiftedClock(sweep: Sweep, measures: readonly Measure[]): readonly string[] {
+  if (!varies(sweep, ['for'])) return [];
+  return measures.flatMap(({ name }) => {
+    const startUs: ReadRun = ({ conditions }) => conditions?.clockStartsUs[name];
+    const rise = findRise(sweep.cells, startUs) ?? [];
+    const [earlyUs, lateUs] = rise.map((cell) => meanOf(cell, ({ values }) => values[name]));
+    // A time of 0 has its own warning.
+    if (!(lateUs > 0 && earlyUs > NOTABLE_RATIO * lateUs)) return [];
+    const [early, late] = rise.map((each) => `${formatValue(meanOf(each, startUs), 'us')} (${each.cell.name})`);
+    const advice = 'To count from the start of the fault, begin the deadline there, as in "stable within 2m of 20s".';
+    return `The clock of "${name}" starts at ${early} and at ${late}, when the fault ends. ${advice}`;
+  });
+}
+
 /** A time of 0 has its own warning. */
 function describeLateClock(cells: readonly CellResult[], measures: readonly Measure[]): readonly string[] {
   const runs = cells.flatMap((cell) => cell.runs);
@@ -114,32 +131,46 @@ interface ModelDefault {
   readonly stress: ReadRun;
   /** The keys that raise the stress. */
   readonly raisedBy: readonly string[];
-  /** What users expect to suffer from it: a latency, or a share of the results. */
-  readonly unit: 'us' | 'ratio';
+  /** The measures that users expect to suffer from it. */
+  readonly affects: (measure: Measure) => boolean;
   /** The keys that lose their main effect through this default. */
   readonly mutes: readonly string[];
   readonly text: string;
 }
 
+const isLatency = ({ name, unit }: Measure) => unit === 'us' && name.includes(' latency');
+const isShare = ({ unit, metric }: Measure) => unit === 'ratio' && Boolean(metric?.shareOf || metric?.countsTrials);
+const isLoad = ({ metric }: Measure) =>
+  Boolean(metric?.isLoad || metric?.isThroughput || metric?.kind === 'server' || metric?.kind === 'throughput');
+
+const CLIENTS = ['nodes', 'users'];
+
 const DEFAULTS: readonly ModelDefault[] = [
   {
+    stress: ({ conditions }) => (conditions?.hasTotalRates ? conditions.initial : undefined),
+    raisedBy: CLIENTS,
+    affects: (measure) => isLatency(measure) || isLoad(measure),
+    mutes: [],
+    text: 'The workload is for all nodes together, so more nodes make no more requests. For a load that grows with them, add `per: node` to its entries.',
+  },
+  {
     stress: ({ conditions }) => (conditions?.isUnlimited ? conditions.operations : undefined),
-    raisedBy: ['workload'],
-    unit: 'us',
+    raisedBy: ['workload', ...CLIENTS],
+    affects: isLatency,
     mutes: ['fileSize', 'size'],
     text: "Processes and links have unlimited capacity here, so load causes no delay, except in a protocol's own queues. To limit them, set `processing.time` and `network.bandwidth`.",
   },
   {
     stress: ({ conditions }) => conditions?.retransmitted,
     raisedBy: ['loss', 'bursts'],
-    unit: 'ratio',
+    affects: isShare,
     mutes: [],
     text: 'TCP retransmits the lost packets of a request until it times out, which hides loss. To turn that off, set `network.requests.transport: udp`.',
   },
   {
     stress: ({ conditions }) => conditions?.refused,
     raisedBy: ['churn', 'crash'],
-    unit: 'us',
+    affects: isLatency,
     mutes: ['rpc', 'client', 'request', 'ping', 'health', 'database', 'gateway'].map((kind) => `${kind}Timeout`),
     text: 'The host of a crashed process refuses requests at once, so they cost no timeout. For silent crashes, use the fault `crashHost`, or `crashHosts` in `churn`.',
   },
@@ -162,20 +193,19 @@ function isMuted({ mutes, stress }: ModelDefault, sweeps: readonly Sweep[], meas
 }
 
 function isStressFree(
-  { raisedBy, stress, unit }: ModelDefault,
+  { raisedBy, stress, affects }: ModelDefault,
   sweeps: readonly Sweep[],
   measures: readonly Measure[],
 ) {
   const rises = sweeps.map((sweep) => (varies(sweep, raisedBy) ? findRise(sweep.cells, stress) : null));
-  const isOfRequests = ({ name, metric }: Measure) =>
-    name.includes(' latency') || metric?.shareOf || metric?.countsTrials;
-  const indices = measures.flatMap((measure, index) => (measure.unit === unit && isOfRequests(measure) ? index : []));
-  return holdsForAll(rises.flatMap((cells) => (cells ? indices.map((index) => costsNothing(cells, index, unit)) : [])));
+  const check = (cells: readonly CellResult[]) =>
+    measures.flatMap((measure, index) => (affects(measure) ? costsNothing(cells, index, measure.unit) : []));
+  return holdsForAll(rises.flatMap((cells) => (cells ? check(cells) : [])));
 }
 
-function costsNothing(pair: readonly CellResult[], measure: number, unit: ModelDefault['unit']): boolean {
+function costsNothing(pair: readonly CellResult[], measure: number, unit: string): boolean {
   const [from, to] = pair.map(({ estimates }) => estimates[measure]?.mean ?? Number.NaN);
-  return unit === 'us' ? to < NOTABLE_RATIO * from : Math.abs(to - from) < NOTABLE_SHARE;
+  return unit === 'ratio' ? Math.abs(to - from) < NOTABLE_SHARE : to < NOTABLE_RATIO * from;
 }
 
 /** A note needs evidence, so this is false for none. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { chord } from '../../../../protocols/chord/index.ts';
+import { systems } from '../../../../protocols/registry.ts';
 import { describeConfounders } from '../../../../sim/tools/study/confounders.ts';
 import { runStudy, toScenario } from '../../../support/sim/tools.ts';
 
@@ -50,6 +51,40 @@ test.each([
   ['a repair', {}, fault({ crash: 'n1' }), 'time until ideal ring', []],
 ])('a study of %s names only what its table hides', (_, vary, set, measure, notes) => {
   const results = runStudy(chord, RING, { vary, set, measure });
+  expect(describeConfounders(results.study, results.cells())).toEqual(notes.map((note) => expect.stringMatching(note)));
+});
+
+const GROWING = { nodes: [6, 18] };
+const searches = (more = '') => `config: { superpeers: 1 }, workload: { search: { every: 500ms, from: 2s${more} } }`;
+const MESH = 'variant: hardened, nodes: 8, workload: { search: { every: 500ms } }, faults: [{ at: 2s, crash: peer-1 }]';
+const PARTITIONED = `nodes: 4, variant: hardened, config: { strategy: push-pull, t1: 10s, t2: 500ms, phase: together },
+  script: [{ at: 1s, addFile: { node: n0, file: a } }], faults: [{ at: 1s, partition: { between: [n0, rest], for: 1s } }]`;
+const LONGER = { 'faults.0.partition.for': ['2s', '12s'] };
+const EPIDEMIC = 'nodes: 4, config: { strategy: push-pull, t1: 5s, t2: 1s }';
+
+test.each([
+  ['superpeer', searches(), GROWING, 'load max', [/per: node/]],
+  ['superpeer', searches(), GROWING, 'searches latency mean', [/per: node/]],
+  ['superpeer', searches(', per: node'), GROWING, 'load max', []],
+  ['superpeer', searches(', per: node'), GROWING, 'searches latency mean', [/unlimited capacity/]],
+  ['superpeer', searches(), GROWING, 'searches correct', []],
+  ['superpeer', MESH, { 'faults.0.crash': ['balancer', 'superpeer-1'] }, 'messages per search', [/live superpeers/]],
+  ['superpeer', MESH, { 'config.superpeers': [2, 3] }, 'messages per search', []],
+  ['gossip', PARTITIONED, LONGER, 'time until all up to date', [/starts at 3s .* at 13s/]],
+  [
+    'gossip',
+    `${PARTITIONED}, expect: { all up to date: stable within 18s of 1s }`,
+    LONGER,
+    'time until all up to date',
+    [],
+  ],
+  ['chord', 'workload: { lookup: { rate: 2/s } }', GROWING, LATENCY, []],
+  ['gossip', EPIDEMIC, { 'config.t2': ['500ms', '1s'] }, 'rounds to 100%', [/seconds per round 0.5 → 1\. /]],
+  ['gossip', EPIDEMIC, { 'config.t2': ['500ms', '1s'] }, 'time to 100%', []],
+  ['gossip', EPIDEMIC, { 'config.fanout': [1, 2] }, 'rounds to 100%', []],
+])('%s with %s, by %j: "%s" has the notes %s', (name, keys, vary, measure, notes) => {
+  const system = systems.get(name);
+  const results = runStudy(system, toScenario(system, `duration: 20s, ${keys}`), { vary, measure });
   expect(describeConfounders(results.study, results.cells())).toEqual(notes.map((note) => expect.stringMatching(note)));
 });
 
