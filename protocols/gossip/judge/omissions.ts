@@ -48,7 +48,8 @@ function findLaterRumors({ world: { config }, judged }: Run): readonly Symptom[]
   if (config.strategy !== 'rumor' || config.t1Us === null) return [];
   if (entriesOf(judged.origins).every(([, { made }]) => made.length <= 1)) return [];
   const evidence = 'The residue leaves out the peers that missed a rumor, but got a later update of its origin.';
-  const remedy = { 'config.updates': 'once', 'config.maxAge': '1h' };
+  // A sentence, because these settings repair nothing: they make another experiment.
+  const remedy = 'To measure single rumors, set config.updates=once and config.maxAge=1h.';
   return [{ subject: 'residue', evidence, remedy, metrics: ['residue'] }];
 }
 
