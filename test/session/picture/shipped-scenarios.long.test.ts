@@ -11,8 +11,9 @@ import { finishExplaining, MIDDLE, openScenario, SMALL } from '../../support/ui/
 
 const EXAMPLES = ['docs/examples/lock/lock.yaml', 'docs/examples/kademlia/partition.yaml', 'docs/examples/ping.yaml'];
 const WITH_ARROWS = [...scenariosFor('arrows'), ...EXAMPLES];
-/** The templates of hunts have so many faults that `why` takes seconds for each. */
-const EXPLAINED = [...scenariosFor('explanation').filter((file) => isFull || !file.includes('/hunt/')), ...EXAMPLES];
+/** This template has so many faults that `why` takes as long for it as for all other templates. */
+const SLOWEST = 'scenarios/hunt/chord.yaml';
+const EXPLAINED = [...scenariosFor('explanation').filter((file) => isFull || file !== SLOWEST), ...EXAMPLES];
 
 const MOST_EVENTS = 40_000;
 
