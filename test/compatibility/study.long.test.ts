@@ -1,6 +1,7 @@
 /** The studies of earlier releases continue, and `verify` repeats their runs. */
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import type { JournalLine } from '../../cli/study/journal.ts';
 import { simProcess } from '../support/cli/as-process.ts';
@@ -43,9 +44,11 @@ test.each(isFull ? STUDIES : ['0.8.0/corrected-study'])(
   async (study) => {
     const copy = join(folder, study);
     cpSync(join(RELEASES, study), copy, { recursive: true });
+    const file = join(copy, 'journal.ndjson');
+    // A large fixture is compressed in the repository.
+    if (existsSync(`${file}.gz`)) writeFileSync(file, gunzipSync(readFileSync(`${file}.gz`)));
     const verify = (sample: string) => runIn(copy, 'verify', '.', '--sample', sample);
     expect(await verify('20')).toMatchObject({ code: 0, out: expect.stringMatching(/^(\d+) of \1 runs/m) });
-    const file = join(copy, 'journal.ndjson');
     writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<="fingerprint":")\w+/, '0123456789abcdef'));
     expect(await verify('1')).toMatchObject({ code: 3 });
   },

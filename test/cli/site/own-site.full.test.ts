@@ -65,7 +65,8 @@ test('a broken file is named with its line; without a README, the rest is listed
   const { code, err, own, home } = await built('c');
   expect(code).toBe(2);
   expect(own).toEqual(['lessons/good.html']);
-  expect(err).toMatch(/^c\/bad.recording:4:22: .*^c\/bad.yaml:6:1: .*replay --rewrite c\/draft.recording/ms);
+  expect(err).toMatch(/^c\/bad.recording:4:22: .*^c\/bad.yaml:6:1: .*^c\/ring.yaml: .*no such file/ms);
+  expect(err).toMatch(/^c\/draft.recording: .*c\/ring.yaml/m);
   expect(home).toContain('"lessons":[{"title":"Who keeps the file?","address":"lessons/good.html"}]');
 });
 
