@@ -42,7 +42,9 @@ export function ExpectationsSummary({ ui, view, size }: PanelProps) {
   const name: Span[] = remark === '' ? [] : [[`(${remark})`, MUTED]];
   const isInLesson = ui.lesson !== null;
   const right: Span[] =
-    isInLesson || view.isCalm ? [] : [[`seed ${view.about.seed}  event #${formatNumber(view.events)} `, FAINT]];
+    isInLesson || view.isDemonstration
+      ? []
+      : [[`seed ${view.about.seed}  event #${formatNumber(view.events)} `, FAINT]];
   if (counts.length === 0)
     return (
       <SplitRow

@@ -55,9 +55,9 @@ function AllTables(props: PanelProps) {
   const { tables = [] } = view.scene;
   const nameOf = (process: number) => view.texts.name(process);
   const room = { columns: size.columns - 1, rows: size.rows - 1 };
-  const { lines, shown } = drawOverview(tables, nameOf, room, view.isCalm ? listActors(view.scene) : []);
+  const { lines, shown } = drawOverview(tables, nameOf, room, view.isDemonstration ? listActors(view.scene) : []);
   const count = shown.length;
-  const extras = view.isCalm ? drawExtras(shown, nameOf) : [];
+  const extras = view.isDemonstration ? drawExtras(shown, nameOf) : [];
   const note: Span[] = count < tables.length ? [[`${count} of ${tables.length}`, MUTED]] : [];
   return (
     <Panel {...props} name="node" title={`${tables[0]?.title ?? 'Table'}s`} note={note}>

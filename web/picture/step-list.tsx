@@ -9,17 +9,17 @@ import { StyledText } from './shapes.tsx';
 const MAX_ROWS = 60;
 
 /** Whether the heading says which faults the steps follow, as in the dashboard. */
-export const hasCauseInHeading = ({ scene, isCalm }: PageState) =>
-  isCalm && scene.showsChanges === true && scene.steps !== undefined;
+export const hasCauseInHeading = ({ scene, isDemonstration }: PageState) =>
+  isDemonstration && scene.showsChanges === true && scene.steps !== undefined;
 
 export function StepList({ page }: { readonly page: PageState }) {
-  const { scene, peers, followedId, isCalm } = page;
+  const { scene, peers, followedId, isDemonstration } = page;
   const groups = groupSteps(scene.steps ?? []).slice(-MAX_ROWS);
   // An empty list keeps its room between two requests.
   if (scene.steps === undefined || (groups.length === 0 && followedId === undefined && !scene.showsChanges))
     return null;
   const nameOf = (address: number) => peers[address]?.name ?? `#${address}`;
-  const actors = isCalm ? listActors(scene) : [];
+  const actors = isDemonstration ? listActors(scene) : [];
   const tables = (scene.tables ?? []).filter(
     ({ process }) => actors.includes(process) && peers[process].status === 'up',
   );

@@ -38,7 +38,7 @@ function goToStep(session: Session, stops: readonly Bookmark[]): void {
 }
 
 function goToTypicalTime(session: Session): void {
-  const share = session.getSnapshot().view.isCalm ? 1 : 0.5;
+  const share = session.getSnapshot().view.isDemonstration ? 1 : 0.5;
   session.act({ kind: 'goTo', timeUs: Math.min(session.player.limitUs * share, MAX_TIME_US) });
   session.player.finishSeek();
 }
