@@ -33,5 +33,7 @@ export const asKey = (text: string) => text.replace(/\s+/g, ' ').trim();
 export const choiceKey = (question: string, choice: string) => asKey(`${question} → ${choice}`);
 
 export function interpolate(text: string, values: Values): string {
-  return text.replace(PLACEHOLDER, (whole, name: string) => String(values[name] ?? whole));
+  return text.replace(PLACEHOLDER, (whole, name: string) =>
+    String((Object.hasOwn(values, name) ? values[name] : null) ?? whole),
+  );
 }

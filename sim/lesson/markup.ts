@@ -8,17 +8,23 @@ export type Segment =
   | { readonly kind: 'plain' | 'bold' | 'emphasis' | 'code'; readonly text: string }
   | { readonly kind: 'link'; readonly text: string; readonly url: string };
 
-/** As in Markdown, the text between stars has no space at its ends: `2 * 3 * 4` is plain. */
+/**
+ * Stars are markup only around whole words, so those of `2**(i-1) mod 2**m`, `(a+b)*c*(d+e)` and
+ * `*.mp3,*.avi` are text. As in Markdown, the text between them has no space at its ends: `2 * 3 * 4`.
+ */
+const BEFORE_STARS = /(?<=^|[\s(["'¿¡/\p{Pi}\p{Pd}])/u.source;
+const AFTER_STARS = /(?=$|[\s)\]"'/\p{Pf}\p{Pd}]|[.,;:!?…](?![\p{L}\p{N}]))/u.source;
+const BETWEEN_STARS = /(?![\s,;)/]|\.\w)[^*]+(?<![\s(^])/u.source;
+const NOT_IN_WORD = /(?<![\p{L}\p{N}])/u.source;
+
 const MARKUP = new RegExp(
   [
-    /`(?<code>[^`]+)`/,
-    /\*\*(?<bold>[^\s*](?:[^*]*[^\s*])?)\*\*/,
-    /(?<![\w*])\*(?<emphasis>[^\s*](?:[^*]*[^\s*])?)\*(?![\w*])/,
-    /\[(?<label>[^[\]]+)\]\((?<url>https?:\/\/(?:[^\s()[\]]|\([^\s()[\]]*\))+)\)/,
-  ]
-    .map(({ source }) => source)
-    .join('|'),
-  'g',
+    NOT_IN_WORD + /`(?<code>[^`]+)`/.source,
+    `${BEFORE_STARS}\\*\\*(?<bold>${BETWEEN_STARS})\\*\\*${AFTER_STARS}`,
+    `${BEFORE_STARS}\\*(?<emphasis>${BETWEEN_STARS})\\*${AFTER_STARS}`,
+    NOT_IN_WORD + /\[(?<label>[^[\]]+)\]\((?<url>https?:\/\/(?:[^\s()[\]]|\([^\s()[\]]*\))+)\)/.source,
+  ].join('|'),
+  'gu',
 );
 
 export function parseMarkup(text: string): readonly Segment[] {

@@ -11,6 +11,8 @@ export interface LessonLine {
   readonly tone: 'plain' | 'dim' | 'heading' | 'warning' | 'good' | 'bad';
   /** Printed before the text, such as the letter of a choice. */
   readonly prefix?: string;
+  /** Printed in bold before the text, and wrapped with it. It has no markup. */
+  readonly title?: string;
   /** Whether the text is shown as it is. Otherwise it may have markup. */
   readonly isCode?: boolean;
 }

@@ -17,7 +17,7 @@ const STYLES: Readonly<Record<LessonLine['tone'], Style>> = {
 const MIN_COLUMNS = 16;
 
 export function wrapLessonLine(line: LessonLine, columns: number): readonly (readonly Span[])[] {
-  const { tone, prefix = '', isCode = false } = line;
+  const { tone, title, prefix = '', isCode = false } = line;
   const style = STYLES[tone];
   const text = printable(line.text).normalize();
   const room = columns - widthOf(prefix);
@@ -25,6 +25,7 @@ export function wrapLessonLine(line: LessonLine, columns: number): readonly (rea
     return [[[prefix.trimEnd(), style]], ...wrapLessonLine({ ...line, prefix: '   ' }, columns)];
   const segments = isCode ? [{ kind: 'plain', text } as const] : parseMarkup(text);
   const spans = segments.map((segment): Span => [segmentText(segment), styleOf(segment, style)]);
+  if (title) spans.unshift([printable(title).normalize(), bold(style)], ['  ', style]);
   // Each row of changed code has its sign, or it would look like an unchanged line.
   const indent = isCode && prefix !== '' ? `${prefix}  ` : ' '.repeat(widthOf(prefix));
   const width = widthOf(text) > room ? columns - indent.length : room;
