@@ -37,6 +37,29 @@ describe('on a terminal', () => {
     return { ...screen, clock, over, type };
   }
 
+  it.each([
+    ['Alt+B', '\u001bb', 'one two _three'],
+    ['Alt+Left', '\u001b[1;3D', 'one two _three'],
+    ['Option+Left as two escapes', '\u001b\u001b[D', 'one two _three'],
+    ['Ctrl+Left twice', '\u001b[1;5D \u001b[1;5D', 'one _two three'],
+    ['Ctrl+A, Alt+F', '\u0001 \u001bf', 'one_ two three'],
+    ['Ctrl+A, Alt+D', '\u0001 \u001bd', '_ two three'],
+    ['Ctrl+W', '\u0017', 'one two _'],
+    ['Alt+Backspace', '\u001b\u007f', 'one two _'],
+    ['Alt+B, Ctrl+B, Ctrl+K', '\u001bb \u0002 \u000b', 'one two_'],
+    ['Alt+Enter, Alt+Q, Ctrl+T', '\u001b\r \u001bq \u0014', 'one two three_'],
+  ])('after %s in a prompt, the cursor is where a shell has it', async (_, keys, title) => {
+    const { over, type, stdin } = begin();
+    await type('b', 'Bookmark');
+    for (const key of ['one two three', ...keys.split(' '), '_', '\r']) {
+      stdin.write(key);
+      await eventually('the key is read', () => stdin.readableLength === 0);
+    }
+    stdin.write('\u0003');
+    await type('\u0003', '');
+    expect((await over).session.getSnapshot().view.editableBookmarks.map((each) => each.title)).toEqual([title]);
+  });
+
   it('keys are noted with their times, and a long pause is a short wait', async () => {
     const { clock, over, type, stdin, modes } = begin();
     clock.pass(60_000);

@@ -1,6 +1,7 @@
 /** The inputs of the reducer: named actions, text for a prompt, and a new size. */
 import type { SessionAction } from '../../session/action.ts';
 import type { ActionName } from '../keys/bindings.ts';
+import type { Edit } from '../keys/edits.ts';
 import type { Size } from '../screen/surface.ts';
 import type { Screen } from './ui.ts';
 
@@ -19,8 +20,6 @@ export type UiAction =
   | { readonly type: 'stop'; readonly stop: number }
   /** In a lesson: the letter of a choice or a setting. */
   | { readonly type: 'letter'; readonly letter: string };
-
-export type Edit = 'left' | 'right' | 'start' | 'end' | 'rub out' | 'delete' | 'clear' | 'submit' | 'cancel';
 
 /** An effect of the reducer. The session carries out nearly all of them. */
 export type Command =

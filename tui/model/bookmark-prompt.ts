@@ -28,11 +28,16 @@ function createPrompt(edited: EditableBookmark | undefined): Prompt {
 
 /** A text from a file or from the web UI may have line breaks and bars, which the line would lose. */
 const encode = (text: string) => text.replaceAll('\n', '¶').replaceAll('|', '¦');
-const decode = (text: string) => text.replaceAll('¶', '\n').replaceAll('¦', '|');
 
-export function submitBookmark({ text, edited }: Prompt, { main }: Ui): Command | string {
-  const parts = splitBookmark(text.trim());
-  const [title, note, ask] = edited === undefined ? parts : parts.map(decode);
+/** A text that was not edited stays as it is, also if it has one of the two signs itself. */
+function decode(text: string, before: string | null): string {
+  return before !== null && text === encode(before) ? before : text.replaceAll('¶', '\n').replaceAll('¦', '|');
+}
+
+export function submitBookmark({ text, edited }: Prompt, { main }: Ui, { script }: ViewModel): Command | string {
+  const parts = splitBookmark(text.trim(), predates(script, 'bars in words'));
+  const before = edited && [edited.title, edited.note, edited.ask];
+  const [title, note, ask] = before === undefined ? parts : parts.map((part, index) => decode(part, before[index]));
   const texts = { title, note, ask: ask === '' ? null : ask };
   if (edited === undefined) return { kind: 'bookmark', ...texts, panel: main === 'picture' ? null : main };
   return title === ''
@@ -45,11 +50,13 @@ const BAR = /(?<= )\|(?= )|(?<![([{][^)\]}]*)\||\|(?![^([{]*[)\]}])/;
 
 /**
  * Splits `title | note | question`. If there are more bars, some are text, as in `|S|`: then those
- * between spaces separate the parts, and the question keeps the rest.
+ * between spaces separate the parts, and the question keeps the rest. The same holds if a bar inside
+ * a word follows one between spaces, as in `Title | a|b`.
  */
-function splitBookmark(input: string): readonly string[] {
+function splitBookmark(input: string, splitsWords: boolean): readonly string[] {
   const atAllBars = input.split(BAR);
   const atSpacedBars = input.split(/(?<= )\|(?= )/);
-  const [title, note = '', ...rest] = atAllBars.length > 3 && atSpacedBars.length > 1 ? atSpacedBars : atAllBars;
+  const hasBarsAsText = atAllBars.length > 3 || (!splitsWords && / \| .*\S\|\S/.test(input));
+  const [title, note = '', ...rest] = hasBarsAsText && atSpacedBars.length > 1 ? atSpacedBars : atAllBars;
   return [title, note, rest.join('|')].map((part) => part.trim());
 }
