@@ -13,7 +13,7 @@ import {
   type World,
 } from '../../sim/protocol.ts';
 import { get, has, remove, set, type Trie } from './trie.ts';
-import { canRespond, processesWithRole } from './world.ts';
+import { canRespond, listCandidates, processesWithRole } from './world.ts';
 
 type VersionedTypes = ProtocolTypes & { Config: Versioned };
 
@@ -44,22 +44,32 @@ export interface Strandings {
   readonly strandings?: readonly RecordedOutage[];
 }
 
-/** Makes a judge's `observeFault`. A client that is paused or reaches no server is itself the failure, and no victim. */
+/**
+ * Makes a judge's `observeFault`. A client that is paused or reaches no server is itself the failure,
+ * and no victim. A fault of a client strands no other client, so churn costs no search through all.
+ */
 export function trackStranded<P extends VersionedTypes>(
   listServers: (world: World<P>) => readonly (readonly [Address, { readonly registrations: Trie<unknown> }])[],
-  listClients: (world: World<P>) => readonly (readonly [Address, unknown])[],
+  clientRole: string,
 ) {
-  return <J extends Strandings>(judgeState: J, world: World<P>, isLasting: boolean): J => {
-    const mayHaveStranded = isLasting || judgeState.strandedSinceUs != null;
-    if (!mayHaveStranded || !isCorrected(world.config, 'takeoversAreFailovers')) return judgeState;
+  return <J extends Strandings>(
+    judgeState: J,
+    world: World<P>,
+    isLasting: boolean,
+    subjects?: readonly Address[],
+  ): J => {
+    let stranded = judgeState.strandedSinceUs ?? null;
+    if ((!isLasting && stranded === null) || !isCorrected(world.config, 'takeoversAreFailovers')) return judgeState;
     const servers = listServers(world);
-    let stranded: Trie<number> = null;
-    for (const [client] of listClients(world)) {
+    const isClient = (address: Address) => world.process(address).role === clientRole;
+    for (const client of subjects?.every(isClient) ? subjects : listCandidates(world).filter(isClient)) {
       const homes = servers.filter(([, { registrations }]) => has(registrations, client));
       // Its server may have crashed or removed it meanwhile. It then still waits, also after the fault has ended.
-      const sinceUs = get(judgeState.strandedSinceUs ?? null, client) ?? (homes.length > 0 ? world.nowUs : undefined);
-      if (sinceUs === undefined || homes.some(([home]) => canRespond(home, client, world))) continue;
-      if (servers.some(([server]) => canRespond(client, server, world))) stranded = set(stranded, client, sinceUs);
+      const sinceUs = get(stranded, client) ?? (homes.length > 0 ? world.nowUs : undefined);
+      if (sinceUs === undefined) continue;
+      const isServed = homes.some(([home]) => canRespond(home, client, world));
+      const isVictim = !isServed && servers.some(([server]) => canRespond(client, server, world));
+      stranded = isVictim ? set(stranded, client, sinceUs) : remove(stranded, client);
     }
     return withStranded(judgeState, stranded, world.nowUs);
   };

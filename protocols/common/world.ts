@@ -34,7 +34,7 @@ export function liveIn<P extends WithRoles, Role extends P['State']['role']>(
 }
 
 /** The addresses that may be live. A check that visited all dead processes would make long churn quadratic. */
-function listCandidates<P extends ProtocolTypes>(world: World<P>): readonly Address[] {
+export function listCandidates<P extends ProtocolTypes>(world: World<P>): readonly Address[] {
   return world.listLive?.() ?? allAddresses(world);
 }
 
