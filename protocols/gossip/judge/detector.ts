@@ -31,6 +31,8 @@ import { INITIAL_JUDGE_STATE, type JudgeState } from './state.ts';
 type Metric = MetricSpec<GossipTypes, JudgeState>;
 type Run = RunSummary<GossipTypes, JudgeState>;
 
+const MISTAKE = 'a live peer has been suspected or forgotten';
+
 // --- What the judge records ---
 
 export function trackDetector(
@@ -86,7 +88,15 @@ function endMistake(judgeState: JudgeState, peer: Address, origin: Address, worl
     ...judgeState,
     mistakes: addDuration(mistakes, world.nowUs - sinceUs),
     mistakenSinceUs: set(mistakenSinceUs, origin, remove(times, peer)),
+    mistakePeriods: addPeriod(judgeState.mistakePeriods, sinceUs, world.nowUs),
   };
+}
+
+/** A partition causes a mistake for each pair of peers that it separates, so overlapping periods are merged. */
+function addPeriod(periods: readonly RecordedOutage[], sinceUs: number, untilUs: number): readonly RecordedOutage[] {
+  const earlier = periods.findLastIndex((period) => Number(period.untilUs) < sinceUs) + 1;
+  const merged = { what: MISTAKE, sinceUs: Math.min(sinceUs, periods[earlier]?.sinceUs ?? sinceUs), untilUs };
+  return [...periods.slice(0, earlier), merged];
 }
 
 /** @internal The open mistakes, without those by or about a peer that has stopped. */
@@ -174,11 +184,13 @@ function listMistakes({ judged, before }: Run): Waits {
 }
 
 /** A peer that has deleted a live suspect suspects nobody, but has not recovered. */
-export function listOpenMistakes(judgeState: JudgeState): readonly RecordedOutage[] {
-  const { mistakenSinceUs } = judgeState;
-  const what = 'a live peer has been suspected or forgotten';
+export function listMistakePeriods(judgeState: JudgeState): readonly RecordedOutage[] {
+  return [...judgeState.mistakePeriods, ...listOpenMistakes(judgeState)];
+}
+
+function listOpenMistakes({ mistakenSinceUs }: JudgeState): readonly RecordedOutage[] {
   return entriesOf(mistakenSinceUs).flatMap(([, times]) =>
-    entriesOf(times).map(([, sinceUs]) => ({ what, sinceUs, untilUs: null })),
+    entriesOf(times).map(([, sinceUs]) => ({ what: MISTAKE, sinceUs, untilUs: null })),
   );
 }
 

@@ -2,11 +2,11 @@
  * Stalls: the times in which an area had a live service, but was not served, because a server was
  * paused or partitioned, or the database could not commit. Only metrics read them.
  */
-import { type Address, isCorrected } from '../../../sim/protocol.ts';
-import { canRespond, liveProcesses } from '../../common/world.ts';
+import { type Address, isCorrected, type ProcessView } from '../../../sim/protocol.ts';
+import { canRespond, canTalk, listCandidates, liveProcesses } from '../../common/world.ts';
 import { keysOf } from '../database/tables.ts';
 import type { State } from '../state.ts';
-import type { NewsWorld } from '../types.ts';
+import type { NewsTypes, NewsWorld } from '../types.ts';
 import { servedBy } from './ground-truth.ts';
 import type { JudgeState, Stall } from './state.ts';
 
@@ -48,7 +48,12 @@ export function listOpen({ stalls = [] }: JudgeState): readonly Stall[] {
 function listCauses(judgeState: JudgeState, world: NewsWorld): readonly Cause[] {
   const { primary } = judgeState;
   const running = liveProcesses(world).filter(({ boot, status }) => boot.role !== 'client' && status === 'up');
-  const agents = running.filter(({ boot }) => boot.role === 'agent');
+  // With this trait, an agent asks the database for each request.
+  const hasView = (agent: Address) => !world.config.traits.comparesAndSets || canRespond(primary, agent, world);
+  const hasClients = (server: Address) => reachesClients(server, running, world);
+  const agents = running.filter(
+    ({ boot, address }) => boot.role === 'agent' && hasView(address) && hasClients(address),
+  );
   const replicas = running.filter(({ boot }) => boot.role === 'node');
   const connected = replicas.filter(({ address }) => canRespond(primary, address, world));
   // All areas share this stall, so it counts once. No other stall can end meanwhile.
@@ -60,23 +65,37 @@ function listCauses(judgeState: JudgeState, world: NewsWorld): readonly Cause[] 
     if (server === null) continue;
     const { commission } = servedBy(judgeState, area);
     const isServed =
+      hasClients(server) &&
       agents.some(({ address }) => canRespond(server, address, world)) &&
       connected.some(
         ({ address, boot }) =>
           boot.role === 'node' && boot.commission === commission && canRespond(address, server, world),
       );
-    const replica = findSilentReplica(server, world);
+    const replica = findSilentReplica(server, primary, world);
     if (!isServed || replica !== undefined)
       causes.push({ area, server, replica, what: `the service of ${area} has been unresponsive` });
   }
   return causes;
 }
 
-/** Requests wait for such a replica until the gateway drops it from the rotation. A crashed one refuses them at once. */
-function findSilentReplica(gateway: Address, world: NewsWorld): Address | undefined {
+/**
+ * Requests wait for such a replica until the gateway drops it from the rotation. The host of a crashed
+ * replica refuses them at once, but only if that host is up and reachable. A replica that is partitioned
+ * from the database waits for it, and passes its health checks.
+ */
+function findSilentReplica(gateway: Address, primary: Address, world: NewsWorld): Address | undefined {
   const { state } = world.process(gateway);
   const rotation = state.role === 'gateway' ? state.replicas : [];
-  return rotation.find((replica) => world.alive(replica) && !canRespond(replica, gateway, world));
+  const isConnected = (replica: Address) => world.reachable(gateway, replica) && world.reachable(replica, gateway);
+  const isWorking = (replica: Address) => !world.alive(replica) || canTalk(replica, primary, world);
+  return rotation.find((replica) => !isConnected(replica) || !isWorking(replica));
+}
+
+/** Also true if no client reaches any server: the clients are then the failure, and not its victims. */
+function reachesClients(server: Address, servers: readonly ProcessView<NewsTypes>[], world: NewsWorld): boolean {
+  const hasClient = (address: Address) =>
+    listCandidates(world).some((each) => world.process(each).role === 'client' && canRespond(each, address, world));
+  return hasClient(server) || !servers.some(({ address }) => hasClient(address));
 }
 
 /** Null if the area has no live service, which is an outage of its own (`updateFailovers`). */

@@ -88,7 +88,7 @@ export interface Stall extends RecordedOutage {
   readonly area: string | null;
   /** The primary, or the area's gateway, when the stall began. */
   readonly server: Address;
-  /** A replica in that gateway's rotation that was paused or partitioned. */
+  /** A replica in that gateway's rotation for which requests had to wait. */
   readonly replica?: Address | undefined;
   /** Whether another server has ended it. */
   readonly isFailover?: boolean;

@@ -6,7 +6,7 @@
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
 import { listMetrics } from '../../../sim/contract/metric-table.ts';
-import { crash, isolate, measure, PUSH_SUM, pause } from './runs.ts';
+import { crash, crashHost, isolate, measure, PUSH_SUM, pause } from './runs.ts';
 
 const anyOf = (...patterns: RegExp[]) => new RegExp(patterns.map(({ source }) => source).join('|'));
 
@@ -104,7 +104,7 @@ describe.each([
   const read = (fault: object) =>
     measure(system, only(system, ...names), { faults: fault, workload: [], duration: '15s' });
 
-  test.each([pause, isolate].map((fault) => fault(server)))(
+  test.each([pause, isolate, crashHost].map((fault) => fault(server)))(
     'takes no less time after %j than after a crash',
     (fault) => {
       const [crashed, silent] = [read(crash(server)), read(fault)];

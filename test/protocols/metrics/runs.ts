@@ -6,6 +6,7 @@ import { runText } from '../../support/load-text.ts';
 export const FAULT_AT = '12s';
 
 export const crash = (nodes: string | string[], at = FAULT_AT) => ({ at, crash: nodes });
+export const crashHost = (nodes: string, at = FAULT_AT) => ({ at, crashHost: nodes });
 export const pause = (nodes: string, at = FAULT_AT) => ({ at, pause: nodes });
 export const isolate = (nodes: string, at = FAULT_AT) => ({ at, isolate: nodes });
 
