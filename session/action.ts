@@ -69,6 +69,8 @@ export type SessionAction =
   | { readonly kind: 'switchTo'; readonly timeline: number }
   /** Compares the current timeline with another one; with its parent if the id is its own. */
   | { readonly kind: 'compare'; readonly timeline: number }
+  /** Closes the alert, and so ends a comparison in progress. Any other action does that too. */
+  | { readonly kind: 'closeAlert' }
   /** Deletes a branch with the bookmarks that only it has. Its own branches stay. */
   | { readonly kind: 'deleteBranch'; readonly timeline: number }
   /** Saves the current branch as a scenario. */

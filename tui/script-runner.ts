@@ -32,6 +32,7 @@ export class ScriptRunner {
     const { player, driver } = dashboard.session;
     while (!this.isOver && nowMs >= this.waitUntilMs) {
       if (player.isSeeking || driver.isSearching || driver.pace.steps !== undefined) return;
+      if (dashboard.session.isComparing) return;
       const step = this.steps[this.next];
       switch (step.kind) {
         case 'key':

@@ -20,7 +20,8 @@ it('plays, steps back, tries a change on a branch, and finds the trunk as it was
   act({ kind: 'whatIf', action: crashOf('greeter-1') }, { kind: 'select', peer: 1 });
   expect(goTo(10).view).toMatchObject({ timeline: { name: 'branch 1' }, inspected: { peer: { status: 'down' } } });
   expect(act({ kind: 'compare', timeline: 0 }).alert).toMatchObject({
-    difference: { lines: ['trunk', 'branch 1'], injected: [[], [{ label: 'crash greeter-1' }]] },
+    lines: ['trunk', 'branch 1'],
+    injected: [[], [{ label: 'crash greeter-1' }]],
   });
 
   const trunk = act({ kind: 'dismiss' }, { kind: 'switchTo', timeline: 0 });

@@ -169,9 +169,13 @@ it('a flat terminal shows each choice that works', () => {
 });
 
 describe('the comparison', () => {
-  it('scrolls to its last line and back, and keeps the headings above the metrics', () => {
+  it('has its table below the summary, scrolls to its last line and back, and keeps the headings above the metrics', () => {
     const { press, screen } = openScenario('demo/chord', { size: { columns: 80, rows: 14 } });
     press('end', 'x', 'c', ...type('52'), 'c');
+    const summary = screen();
+    expect(summary).toContain('"ideal ring" breaks');
+    expect(summary).not.toContain('peers');
+    press('down');
     const top = screen();
     expect(top).toMatch(/members +10 peers +9 peers/);
     expect(top).not.toContain('The first event that differs');
@@ -183,7 +187,17 @@ describe('the comparison', () => {
     press('up');
     expect(screen()).not.toBe(bottom);
     press(...Array(30).fill('up'));
-    expect(screen()).toBe(top);
+    expect(screen()).toBe(summary);
+  });
+
+  it.each(['escape', '?', 'ctrl+z'])('shows its progress, and does not come back after %s', (key) => {
+    const { press, screen, dashboard, clock } = openScenario('demo/chord');
+    press('x', 'c', ...type('52'));
+    dashboard.press('c');
+    expect(screen()).toContain('0%');
+    dashboard.press(key);
+    clock.passUntil(() => clock.isIdle);
+    expect(screen()).not.toContain('trunk and branch 1');
   });
 });
 

@@ -1,10 +1,10 @@
-/** The comparison of two branches: their changes, the effect on expectations and metrics, and the first event that differs. */
+/** The comparison of two branches: its progress, then its summary, and below that the table and the first event that differs. */
 
-import type { Difference } from '../../session/view/compare.ts';
-import type { ComparedRow } from '../../session/view/outcomes.ts';
+import type { Comparison as ComparisonData, Difference } from '../../session/compare/compare.ts';
+import type { ComparedRow } from '../../session/compare/outcomes.ts';
+import { formatTime } from '../../session/compare/summary.ts';
 import { clockText, type ViewModel } from '../../session/view/view-model.ts';
 import { formatNumber } from '../../sim/base/format.ts';
-import { formatDuration } from '../../sim/index.ts';
 import type { Ui } from '../model/ui.ts';
 import { arrangePanels } from '../screen/layout.ts';
 import { spansWidth } from '../screen/spans.ts';
@@ -15,26 +15,40 @@ import { Dialog } from './dialog.tsx';
 import { Lines } from './text.tsx';
 
 type Spans = readonly Span[];
+type Names = ComparisonData['lines'];
 
 interface ComparisonProps {
-  readonly difference: Difference;
+  readonly comparison: ComparisonData;
   readonly view: ViewModel;
   readonly size: Size;
+  /** 0 shows the summary, and 1 the top of the details. */
   readonly scroll?: number | undefined;
 }
 
 const CLOSE = ['esc', 'close'] as const;
 const MAX_COLUMNS = 96;
+const SUMMARY_COLUMNS = 76;
 const MARK_STYLES = { '✓': GOOD, '✗': BAD, '?': WARN };
+const TONE_STYLES = { info: PLAIN, good: GOOD, bad: BAD, warn: MUTED };
 
-const formatTime = (us: number) => formatDuration(us - (us % 1000));
-
-export function Comparison({ difference, view, size, scroll = 0 }: ComparisonProps) {
-  const { lines, table } = listLines(difference, view, size.columns);
-  const title = difference.lines.join(' and ');
+export function Comparison({ comparison, view, size, scroll = 0 }: ComparisonProps) {
+  const { difference } = comparison;
+  const title = comparison.lines.join(' and ');
+  const summary = listSummary(comparison, Math.min(SUMMARY_COLUMNS, size.columns - 4));
+  if (difference === null || scroll === 0) {
+    const columns = Math.min(SUMMARY_COLUMNS + 4, size.columns);
+    const lines = summary.slice(-(size.rows - 2));
+    const keys = difference === null ? ([['esc', 'cancel']] as const) : ([['↓', 'table'], CLOSE] as const);
+    return (
+      <Dialog title={title} keys={keys} size={{ columns, rows: lines.length + 2 }}>
+        <Lines lines={lines} columns={columns - 4} />
+      </Dialog>
+    );
+  }
+  const { lines, table } = listDetails(comparison.lines, difference, view, size.columns);
   const columns = Math.min(size.columns, Math.max(title.length + 4, ...lines.map(spansWidth)) + 4);
   const rows = Math.min(lines.length, size.rows - 2);
-  const first = Math.min(scroll, lines.length - rows);
+  const first = Math.min(scroll - 1, lines.length - rows);
   const shown = lines.slice(first, first + rows);
   // The headings stay above the rows of their table.
   if (table.indexOf(shown[0]) > 0) shown[0] = table[0];
@@ -43,7 +57,7 @@ export function Comparison({ difference, view, size, scroll = 0 }: ComparisonPro
   return (
     <Dialog
       title={title}
-      keys={rows < lines.length ? [['↑↓', 'scroll'], CLOSE] : [CLOSE]}
+      keys={[rows < lines.length ? ['↑↓', 'scroll'] : ['↑', 'summary'], CLOSE]}
       size={{ columns, rows: rows + 2 }}
     >
       <Lines lines={shown} columns={columns - 4} />
@@ -51,44 +65,40 @@ export function Comparison({ difference, view, size, scroll = 0 }: ComparisonPro
   );
 }
 
-/** By how many lines the open comparison can scroll. It lies between the header and the footer, in a frame. */
+/** How far the open comparison can scroll. It lies between the header and the footer, in a frame. */
 export function countHiddenLines(ui: Ui, view: ViewModel): number {
-  if (ui.overlay?.kind !== 'difference') return 0;
-  const rows = ui.size.rows - arrangePanels(ui.size, ui, view).headerRows - 3;
-  return Math.max(0, listLines(ui.overlay.difference, view, ui.size.columns).lines.length - rows);
+  const { overlay, size } = ui;
+  if (overlay?.kind !== 'difference' || overlay.difference === null) return 0;
+  const rows = size.rows - arrangePanels(size, ui, view).headerRows - 3;
+  return 1 + Math.max(0, listDetails(overlay.lines, overlay.difference, view, size.columns).lines.length - rows);
 }
 
-function listLines(difference: Difference, view: ViewModel, columns: number) {
-  const { lines: names, injected, main, numbers, chance } = difference;
+const toParagraph = (text: string, style: Span[1], width: number) =>
+  wrap(text, width).map((line): Spans => [[line, style]]);
+
+function listSummary({ lines: names, injected, percent, difference }: ComparisonData, width: number): readonly Spans[] {
+  const changes = names.flatMap((name, index) => {
+    const texts = injected[index].map(({ label, atUs }) =>
+      atUs === undefined ? label : `${label} at ${formatTime(atUs)}`,
+    );
+    return texts.length === 0 ? [] : toParagraph(`${name}: ${texts.join(', ')}`, STRONG, width);
+  });
+  const sentences = difference?.summary ?? [{ text: `Simulating both runs… ${percent}%`, tone: 'info' } as const];
+  return [...changes, ...sentences.flatMap(({ text, tone }) => toParagraph(text, TONE_STYLES[tone], width))];
+}
+
+function listDetails(names: Names, difference: Difference, view: ViewModel, columns: number) {
+  const { main, numbers, omitsRecoveries } = difference;
   const width = Math.min(MAX_COLUMNS, columns - 4);
-  const paragraph = (text: string, style: Span[1]) => wrap(text, width).map((line): Spans => [[line, style]]);
-  const changes = names.flatMap((name, index) =>
-    injected[index].map(
-      ({ label, atUs }): Spans => [
-        [`${name}: `, MUTED],
-        ['▾ ', WARN],
-        [label, PLAIN],
-        [atUs === undefined ? '' : ` at ${formatTime(atUs)}`, MUTED],
-      ],
-    ),
-  );
-  const caveat = `The runs also differ by chance: each has its own random draws for ${chance.join(', ')}. Not every difference is an effect of the change.`;
-  const table = main.length + numbers.length === 0 ? [] : formatTable(difference, width);
+  const table = main.length + numbers.length === 0 ? [] : formatTable(names, difference, width);
+  const omission = omitsRecoveries ? ' Recovery times are left out, because the runs have different faults.' : '';
   const lines = [
-    ...changes,
-    ...(difference.expected === 0 ? [] : paragraph(describeVerdicts(difference), STRONG)),
-    ...paragraph(describeTime(difference) + (table.length === 0 ? ' No metric differs.' : ''), PLAIN),
-    ...(chance.length === 0 ? [] : paragraph(caveat, WARN)),
+    ...toParagraph(describeTime(difference) + omission, MUTED, width),
     ...table,
     [],
-    ...describeEvents(difference, view.about.durationUs),
+    ...describeEvents(names, difference, view.about.durationUs),
   ];
   return { lines, table };
-}
-
-function describeVerdicts({ lines, expected, failing, isPartial }: Difference): string {
-  const counts = lines.map((name, index) => `${failing[index]} of ${expected} in ${name}`);
-  return `Failed expectations${isPartial ? ' so far' : ''}: ${counts.join(', ')}.`;
 }
 
 function describeTime({ numbersAtUs, isPartial }: Difference): string {
@@ -99,8 +109,8 @@ function describeTime({ numbersAtUs, isPartial }: Difference): string {
 }
 
 /** The first line has the headings. A long name wraps, so that the values stay in view. */
-function formatTable({ lines, main, numbers }: Difference, width: number): readonly Spans[] {
-  const heading: ComparedRow = { name: '', values: lines };
+function formatTable(names: Names, { main, numbers }: Difference, width: number): readonly Spans[] {
+  const heading: ComparedRow = { name: '', values: names };
   const rows = [heading, ...main, ...numbers];
   const listCells = ({ values, marks }: ComparedRow) =>
     values.map((value, index) => `${value} ${marks?.[index] ?? ''}`.trim());
@@ -132,8 +142,8 @@ function formatTable({ lines, main, numbers }: Difference, width: number): reado
   ];
 }
 
-function describeEvents(difference: Difference, durationUs: number): readonly Spans[] {
-  const { lines: names, lastCommonEvent, lastCommonUs, same, first } = difference;
+function describeEvents(names: Names, difference: Difference, durationUs: number): readonly Spans[] {
+  const { lastCommonEvent, lastCommonUs, same, first } = difference;
   const width = Math.max(...names.map((name) => name.length));
   const events = (first ?? []).map((event, index): Spans => {
     const when = event === null ? '' : `#${formatNumber(event.event)} ${clockText(event.timeUs, durationUs)}  `;

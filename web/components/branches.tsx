@@ -108,7 +108,7 @@ function DeleteButton({ branch: { id, name, changes, bookmarks }, act }: BranchP
 export function ResultDialog({ page: { alert }, act }: BranchesProps) {
   const onClose = () => act({ kind: 'dismiss' });
   if (alert === null) return null;
-  if (alert.kind === 'difference') return <Comparison difference={alert.difference} onClose={onClose} />;
+  if (alert.kind === 'difference') return <Comparison comparison={alert} onClose={onClose} />;
   const title =
     alert.kind === 'divergence'
       ? t('The run differs from the recording')

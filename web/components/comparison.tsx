@@ -1,75 +1,73 @@
-/** The comparison of two branches: first what the scenario expects and measures, and then the details. */
-import type { Difference } from '../../session/view/compare.ts';
-import type { ComparedRow } from '../../session/view/outcomes.ts';
+/** The comparison of two branches: its progress, then its summary, and the details after a click. */
+import type { Comparison as ComparisonData, Difference } from '../../session/compare/compare.ts';
+import type { ComparedRow } from '../../session/compare/outcomes.ts';
 import { formatClock } from '../format.ts';
 import { language, t, tRun } from '../language/t.ts';
 import { Dialog } from './dialog.tsx';
 
-export function Comparison({ difference, onClose }: { readonly difference: Difference; readonly onClose: () => void }) {
-  const { lines, injected, lastCommonEvent, lastCommonUs, same, first, main, numbers, chance } = difference;
+interface ComparisonProps {
+  readonly comparison: ComparisonData;
+  readonly onClose: () => void;
+}
+
+export function Comparison({ comparison: { lines, injected, percent, difference }, onClose }: ComparisonProps) {
   const describeTime = (us?: number) => (us === undefined ? '' : ` (${formatClock(us)})`);
   return (
     <Dialog title={t('{one} and {other}', { one: tRun(lines[0]), other: tRun(lines[1]) })} onClose={onClose}>
       <p>
-        {lines.flatMap((branch, index) =>
-          injected[index].map(({ label, atUs }) => `${tRun(branch)}: ${tRun(label)}${describeTime(atUs)}. `),
-        )}
-      </p>
-      <Conclusion difference={difference} />
-      <Table lines={lines} rows={main} />
-      {chance.length > 0 && (
-        <p>
-          {t(
-            'The runs also differ by chance: each has its own random draws for {parts}. Not every difference is an effect of the change.',
-            { parts: chance.join(', ') },
+        <b>
+          {lines.flatMap((branch, index) =>
+            injected[index].map(({ label, atUs }) => `${tRun(branch)}: ${tRun(label)}${describeTime(atUs)}. `),
           )}
-        </p>
-      )}
-      <details open={main.length === 0}>
-        <summary>{t('Other metrics, and the first different event')}</summary>
-        <Table lines={lines} rows={numbers} />
-        <p>
-          {t('The last common event is #{event} at {time}.', {
-            event: lastCommonEvent.toLocaleString(language()),
-            time: formatClock(lastCommonUs, 3),
-          })}
-        </p>
-        <p>{same}</p>
-        {first !== null && (
-          <table>
-            <tbody>
-              {lines.map((branch, index) => (
-                <tr key={branch}>
-                  <th>{tRun(branch)}</th>
-                  <th>{first[index] === null ? '' : formatClock(first[index].timeUs, 3)}</th>
-                  <td>{first[index]?.text ?? t('no more events')}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        )}
-      </details>
+        </b>
+      </p>
+      <div className="conclusion" aria-live="polite">
+        {difference === null && <progress aria-label={t('Simulating both runs')} max={100} value={percent} />}
+        {difference?.summary.map(({ text, tone }) => (
+          <p key={text} data-tone={tone}>
+            {tRun(text)}
+          </p>
+        ))}
+      </div>
+      {difference !== null && <Details lines={lines} difference={difference} />}
     </Dialog>
   );
 }
 
-function Conclusion({ difference }: { readonly difference: Difference }) {
-  const { lines, expected, failing, numbersAtUs, isPartial, main, numbers } = difference;
-  const counts = lines
-    .map((branch, index) => t('{n} of {all} in {branch}', { n: failing[index], all: expected, branch: tRun(branch) }))
-    .join(', ');
+function Details({ lines, difference }: { readonly lines: readonly string[]; readonly difference: Difference }) {
+  const { lastCommonEvent, lastCommonUs, same, first, main, numbers, numbersAtUs, isPartial } = difference;
   const times = { until: formatClock(numbersAtUs) };
-  const verdicts = isPartial
-    ? t('Failed expectations so far: {counts}.', { counts })
-    : t('Failed expectations: {counts}.', { counts });
   return (
-    <p>
-      {expected > 0 && <b>{verdicts} </b>}
-      {isPartial
-        ? t('Compared from the start to {until}, before the end.', times)
-        : t('Compared from the start to the end, at {until}.', times)}
-      {main.length + numbers.length === 0 && ` ${t('No metric differs.')}`}
-    </p>
+    <details>
+      <summary>{t('All metrics that differ, and the first different event')}</summary>
+      <p>
+        {isPartial
+          ? t('Compared from the start to {until}, before the end.', times)
+          : t('Compared from the start to the end, at {until}.', times)}
+        {difference.omitsRecoveries && ` ${t('Recovery times are left out, because the runs have different faults.')}`}
+      </p>
+      <Table lines={lines} rows={[...main, ...numbers]} />
+      <p>
+        {t('The last common event is #{event} at {time}.', {
+          event: lastCommonEvent.toLocaleString(language()),
+          time: formatClock(lastCommonUs, 3),
+        })}
+      </p>
+      <p>{same}</p>
+      {first !== null && (
+        <table>
+          <tbody>
+            {lines.map((branch, index) => (
+              <tr key={branch}>
+                <th>{tRun(branch)}</th>
+                <th>{first[index] === null ? '' : formatClock(first[index].timeUs, 3)}</th>
+                <td>{first[index]?.text ?? t('no more events')}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      )}
+    </details>
   );
 }
 

@@ -158,6 +158,7 @@ function detectionTime(name: string, summary: (run: Run) => number): Metric {
     unit: 'us',
     description: `Time from a peer's failure until another peer suspects it: the ${name}.`,
     ifMissing: 'no dead peer was suspected',
+    isRecovery: true,
     ifUnended: 'dead peers are still trusted, or were until config.expiry deleted their entries',
     summary,
   };

@@ -70,6 +70,7 @@ export function openDashboard(
         dashboard.press(key);
         const { player, driver } = session;
         for (let i = 0; i < 1000 && (player.isSeeking || driver.isSearching || driver.pace.steps); i++) clock.pass(10);
+        clock.passUntil(() => !session.isComparing);
       }
     },
     screen: () => screenText(dashboard),

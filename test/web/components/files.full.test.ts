@@ -89,6 +89,7 @@ describe.skipIf(executablePath === undefined)('a page', () => {
     await page.locator('.branch.current', { hasText: /crash \w+/ }).waitFor();
     await page.getByRole('button', { name: 'Compare' }).last().click();
     const found = page.getByRole('dialog', { name: 'trunk and branch 1' });
+    await found.locator('details').waitFor();
     expect(await found.textContent()).toMatch(/Compared from the start.*The first event that differs:/);
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: /^trunk/ }).click();

@@ -295,8 +295,8 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     });
     await harness.clickAll();
     const difference = {
-      lines: ['trunk', 'branch 1'],
-      injected: [[{ label: 'a', atUs: 2.2e6 }], [{ label: 'b' }, { label: 'c' }]],
+      summary: [{ text: 'Only branch 1 fails.', tone: 'bad' }],
+      omitsRecoveries: true,
       lastCommonEvent: 1234,
       lastCommonUs: 2e6,
       same: 'Then they differ.',
@@ -304,16 +304,17 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       numbers: [{ name: 'live', values: ['4', '3'] }],
       numbersAtUs: 3e6,
       isPartial: false,
-      expected: 1,
-      failing: [0, 1],
       main: [{ name: 'lookups correct: at least 99%', values: ['100%', '50%'], marks: ['✓', '✗'] }],
       chance: ['churn'],
     };
+    const injected = [[{ label: 'a', atUs: 2.2e6 }], [{ label: 'b' }, { label: 'c' }]];
+    const comparison = { kind: 'difference', lines: ['trunk', 'branch 1'], injected, percent: 40 };
     const alerts = [
-      { kind: 'difference', difference },
+      { ...comparison, difference: null },
+      { ...comparison, difference },
       {
-        kind: 'difference',
-        difference: { ...difference, first: null, main: [], failing: [0, 0], isPartial: true, numbers: [], chance: [] },
+        ...comparison,
+        difference: { ...difference, first: null, main: [], isPartial: true, numbers: [], omitsRecoveries: false },
       },
       { kind: 'divergence', lines: ['one', 'two'] },
       { kind: 'violation', lines: [] },
@@ -322,9 +323,9 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       await harness.look(alert.kind, 'components/branches ResultDialog', { page: { ...page, alert }, act });
     await harness.pin('branches');
     const numbers = Array.from({ length: 80 }, (_, row) => ({ name: `metric ${row}`, values: ['4', '3'] }));
-    const long = { kind: 'difference', difference: { ...difference, main: [], numbers } };
+    const long = { ...comparison, difference: { ...difference, main: [], numbers } };
     await harness.show('components/branches ResultDialog', { page: { ...page, alert: long }, act });
-    expect((await harness.page.getByText('differ by chance').boundingBox()).y).toBeGreaterThan(0);
+    expect((await harness.page.getByText('Only branch 1 fails.').boundingBox()).y).toBeGreaterThan(0);
     await harness.page.keyboard.press('Escape');
     await soon(async () => expect(await harness.run('calls')).toEqual([['act', { kind: 'dismiss' }]]));
   });

@@ -1,16 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { TRUNK } from '../../../session/playback/timeline.ts';
-import { compareTimelines } from '../../../session/view/compare.ts';
-import { Texts } from '../../../session/view/texts.ts';
+import { type CompareOptions, compareTimelines } from '../../../session/compare/compare.ts';
+import type { Player } from '../../../session/playback/player.ts';
+import { type Timeline, TRUNK } from '../../../session/playback/timeline.ts';
 import type { Action } from '../../../sim/index.ts';
-import { arrive, BEATS, crashOf, GREETINGS, loaded, open, openWith, playerOf, QUIET } from '../open.ts';
+import { BEATS, crashOf, GREETINGS, loaded, open, openWith, playerOf, QUIET } from '../open.ts';
 import { crashAt, learning, recordingOf, replaying, stopAt } from '../recorded.ts';
+import { compareWith, differenceAfterCrash } from './compared.ts';
 
-function differenceAfterCrash({ act, goTo }: ReturnType<typeof open>, seconds: number, name: string) {
-  goTo(seconds);
-  const { alert } = act({ kind: 'whatIf', action: crashOf(name) }, { kind: 'compare', timeline: 0 });
-  if (alert?.kind !== 'difference') throw new Error('nothing was compared');
-  return alert.difference;
+function compareAtOnce({ log }: Player, a: Timeline, b: Timeline, options: Partial<CompareOptions> = {}) {
+  const { difference, ...rest } = [...compareTimelines(a, b, { plan: log.plan, nodes: 3, ...options })].at(-1);
+  return { ...rest, ...difference };
 }
 
 describe('a comparison', () => {
@@ -23,16 +22,7 @@ describe('a comparison', () => {
     }
     const first = player.timeline === TRUNK ? player.timelines[player.timelines.length - 1] : TRUNK;
     player.inject(action, 'change', {});
-    const before = arrive(player);
-    const difference = compareTimelines(
-      player,
-      first,
-      player.timeline,
-      new Texts(player.simulation.plan.system, player.simulation.world),
-    );
-    expect(player.isSeeking).toBe(false);
-    expect(arrive(player)).toEqual(before);
-    return difference;
+    return compareAtOnce(player, first, player.timeline);
   }
   const greet = (peer: string, target: number): Action => ({
     kind: 'operation',
@@ -42,13 +32,11 @@ describe('a comparison', () => {
   });
 
   it('finds the first event that differs, and the numbers', () => {
-    expect(compared(GREETINGS, 1.5e6, crashOf('greeter-2'))).toEqual({
+    expect(compared(GREETINGS, 1.5e6, crashOf('greeter-2'))).toMatchObject({
       lines: ['trunk', 'branch 1'],
       lastCommonEvent: 8,
       lastCommonUs: 1_080_000,
       injected: [[], [{ label: 'change', atUs: 1.5e6 }]],
-      expected: 0,
-      failing: [0, 0],
       main: [],
       isPartial: false,
       same: 'After it, 2 events are the same. The first event that differs:',
@@ -149,7 +137,7 @@ describe('at a question, a comparison with the trunk does not show the answer', 
     stopAt(12, 2.5, { title: 'After' }),
   ];
   const recording = recordingOf(cues, { event: 12, us: 2.5e6 });
-  const compare = ({ act }: ReturnType<typeof open>) => act({ kind: 'compare', timeline: 0 }).alert.difference;
+  const compare = (opened: ReturnType<typeof open>) => compareWith(opened, 0).difference;
 
   it('in a lesson, which stays at its step', () => {
     const lesson = learning(recording);
@@ -175,10 +163,13 @@ it('a comparison of long timelines stops before their end', () => {
     player.inject(crashOf('greeter-0'), label, {});
     return player.timeline;
   });
-  const { plan, world } = player.simulation;
-  const { same } = compareTimelines(player, branches[0], branches[1], new Texts(plan.system, world));
+  const { same, isPartial, numbersAtUs, summary } = compareAtOnce(player, branches[0], branches[1], {
+    maxEvents: 2000,
+  });
   expect(same).toMatch(/events are the same in both/);
-  expect(player.hasRunToEnd(branches[0])).toBe(false);
+  expect(isPartial).toBe(true);
+  expect(numbersAtUs).toBeLessThan(1000e6);
+  expect(summary.at(-1).text).toContain('covers only the time until');
 });
 
 describe('the conclusion of a comparison', () => {
@@ -188,9 +179,6 @@ describe('the conclusion of a comparison', () => {
   it('has changed verdicts, then changed values, then named metrics, and nothing twice', () => {
     const text = `${GREETINGS}${EXPECT}measure: { metrics: [round trip] }\n`;
     expect(differenceAfterCrash(open(text), 1.5, 'greeter-2')).toMatchObject({
-      injected: [[], [{ atUs: 1.5e6 }]],
-      expected: 3,
-      failing: [0, 1],
       main: [
         { values: ['25%', '50%'], marks: ['✓', '✗'] },
         { values: ['75%', '50%'], marks: ['✓', '✓'] },
@@ -205,8 +193,43 @@ describe('the conclusion of a comparison', () => {
     opened.goTo(3);
     const { entries } = opened.act({ kind: 'whatIf', action: crashOf('greeter-0') }).view;
     const before = entries.slice(-20);
-    const { alert, view } = opened.act({ kind: 'compare', timeline: 0 });
-    expect(alert.difference).toMatchObject({ numbersAtUs: 5000e6, isPartial: false });
-    expect(view.entries.slice(-20)).toEqual(before);
+    expect(compareWith(opened, 0).difference).toMatchObject({ numbersAtUs: 5000e6, isPartial: false });
+    expect(opened.state().view.entries.slice(-20)).toEqual(before);
+  });
+});
+
+describe('a comparison in progress', () => {
+  function started(changes = {}) {
+    const opened = open(BEATS, changes);
+    opened.goTo(300);
+    opened.act({ kind: 'whatIf', action: crashOf('greeter-0') });
+    opened.clock.costMs = 2;
+    opened.session.act({ kind: 'compare', timeline: 0 });
+    return opened;
+  }
+
+  it('shows a rising progress in many frames, while the visible run stays', () => {
+    const { session, state, clock } = started();
+    const { fingerprint } = state().view;
+    expect(state().alert).toMatchObject({ percent: 0, difference: null, lines: ['trunk', 'branch 1'] });
+    const frames: { percent: number; fingerprint: string }[] = [];
+    session.subscribe(() => frames.push({ percent: state().alert.percent, fingerprint: state().view.fingerprint }));
+    clock.passUntil(() => frames.at(-1)?.percent === 100);
+    const percents = frames.map(({ percent }) => percent);
+    expect(percents).toEqual(percents.toSorted((a, b) => a - b));
+    expect(new Set(percents).size).toBeGreaterThan(4);
+    expect(new Set(frames.map((frame) => frame.fingerprint))).toEqual(new Set([fingerprint]));
+  });
+
+  it.each([{ kind: 'closeAlert' }, { kind: 'step', events: 1 }] as const)('ends with the action %j', (action) => {
+    const { session, state, clock } = started();
+    clock.pass(20);
+    session.act(action);
+    clock.passUntil(() => clock.isIdle);
+    expect(state().alert).toBeNull();
+  });
+
+  it('does not occur in a key script of 0.17.0, whose next key does not wait', () => {
+    expect(started({ script: { version: '0.17.0' } }).state().alert.difference).toMatchObject({ isPartial: false });
   });
 });

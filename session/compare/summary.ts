@@ -1,0 +1,146 @@
+/**
+ * The answer to "what did the change do?", in about three sentences: the verdict, the repair and the
+ * failed requests. If there is less to say, it names the metric that differs most.
+ * The web UI translates each sentence as a whole, so a new one needs a key in the translation files.
+ */
+import { sumOf } from '../../sim/base/collections.ts';
+import { formatNumber } from '../../sim/base/format.ts';
+import { hasJudge } from '../../sim/contract/no-judge.ts';
+import { formatDuration, type Plan } from '../../sim/index.ts';
+import { type Injection, type Timeline, timelineText } from '../playback/timeline.ts';
+import type { Outcome, OutcomeDifference } from './outcomes.ts';
+
+export interface Sentence {
+  readonly text: string;
+  /** `warn` is for a caveat. */
+  readonly tone: 'info' | 'good' | 'warn' | 'bad';
+}
+
+interface Compared {
+  readonly timelines: readonly [Timeline, Timeline];
+  readonly outcomes: readonly [Outcome, Outcome];
+  readonly rows: OutcomeDifference;
+  /** The changes that only the second timeline has. */
+  readonly changes: readonly Injection[];
+  /** What draws other random numbers in each run. */
+  readonly chance: readonly string[];
+  readonly plan: Plan;
+}
+
+const SENTENCES = 3;
+
+export const formatTime = (us: number) => (us < 1000 ? '0s' : formatDuration(us - (us % 1000)));
+
+export function summarize(compared: Compared): readonly Sentence[] {
+  const { outcomes, rows, chance } = compared;
+  const answer = [...describeVerdicts(compared), ...describeRepair(compared), ...describeRequests(compared)];
+  if (answer.length < SENTENCES) answer.push(...describeMetric(compared));
+  const untilUs = Math.min(...outcomes.map(({ nowUs }) => nowUs));
+  if (rows.isPartial) answer.push(warn(`This covers only the time until ${formatTime(untilUs)}.`));
+  if (chance.length > 0) answer.push(warn(`Some differences may be due to chance (random ${chance.join(', ')}).`));
+  return answer;
+}
+
+const warn = (text: string): Sentence => ({ text, tone: 'warn' });
+const info = (text: string): Sentence => ({ text, tone: 'info' });
+
+function describeVerdicts({ timelines, outcomes, rows, plan }: Compared): readonly Sentence[] {
+  const names = timelines.map(timelineText);
+  const violations = outcomes.flatMap(({ violation }, side): Sentence[] =>
+    violation === null ? [] : [{ text: `A contract violation ends ${names[side]}: ${violation}.`, tone: 'bad' }],
+  );
+  const { length: expected } = plan.expect;
+  if (violations.length > 0 || expected === 0) return violations;
+  // As in a report, an expectation that is still undecided at the end counts as failed.
+  const failed = outcomes.map(({ expectations }) =>
+    expectations
+      .slice(0, expected)
+      .flatMap(({ name, mark }) => ((rows.isPartial ? mark === '✗' : mark !== '✓') ? name : [])),
+  );
+  const changed = [1, 0].flatMap((side): Sentence[] => {
+    const own = failed[side].filter((name) => !failed[1 - side].includes(name));
+    const tone = side === 1 ? 'bad' : 'good';
+    return own.length === 0 ? [] : [{ text: `Only ${names[side]} fails ${nameFirst(own)}.`, tone }];
+  });
+  if (changed.length > 0) return changed;
+  if (failed[0].length > 0) return [{ text: `Both runs fail ${nameFirst(failed[0])}.`, tone: 'bad' }];
+  if (rows.isPartial) return [info('No expectation has failed so far.')];
+  const tolerance = outcomes.some((each) => countRequests(each).failed > 0) ? ', which allow some failed requests' : '';
+  return [{ text: `Both runs meet all expectations${tolerance}.`, tone: 'good' }];
+}
+
+function nameFirst([first, ...others]: readonly string[]): string {
+  return others.length === 0 ? `"${first}"` : `"${first}" and ${others.length} more`;
+}
+
+/**
+ * The longest time for which the change made a property false. If the runs differ by chance, only a
+ * break at the very time of a change is certainly its effect.
+ */
+function describeRepair({ timelines, outcomes: [ours, theirs], changes, chance }: Compared): readonly Sentence[] {
+  const timesUs = changes.flatMap(({ atUs }) => atUs ?? []);
+  const isCaused = (us: number) => timesUs.some((atUs) => (chance.length > 0 ? us === atUs : us >= atUs));
+  const outages = theirs.watches.flatMap(({ name, trueIntervals }, watch) =>
+    trueIntervals.flatMap(({ untilUs: sinceUs }, index) => {
+      if (sinceUs === null || !isCaused(sinceUs)) return [];
+      const unharmed = ours.watches[watch].trueIntervals.find(
+        ({ fromUs, untilUs }) => fromUs <= sinceUs && sinceUs < (untilUs ?? Infinity),
+      );
+      const endUs = trueIntervals[index + 1]?.fromUs ?? Infinity;
+      if (unharmed === undefined || endUs === sinceUs) return [];
+      return { name, sinceUs, lengthUs: endUs - sinceUs, hasOtherCause: (unharmed.untilUs ?? Infinity) < endUs };
+    }),
+  );
+  if (outages.length === 0) return [];
+  const { name, sinceUs, lengthUs, hasOtherCause } = outages.reduce((one, other) =>
+    other.lengthUs > one.lengthUs ? other : one,
+  );
+  const [a, b] = timelines.map(timelineText);
+  const end = lengthUs === Infinity ? 'stays broken' : `holds again ${formatTime(lengthUs)} later`;
+  const text = `In ${b}, "${name}" breaks at ${formatTime(sinceUs)}, and ${end}.`;
+  const caveat = hasOtherCause ? [warn(`In that time, it also breaks in ${a}, for another reason.`)] : [];
+  return [{ text, tone: lengthUs === Infinity ? 'bad' : 'info' }, ...caveat];
+}
+
+/** A request fails if it has a bad verdict. That includes those that were aborted, unserved or are overdue. */
+function countRequests({ operations }: Outcome) {
+  const verdicts = operations.flatMap((each) => each.verdicts);
+  const failed = sumOf(verdicts, ({ good, count }) => (good ? 0 : count));
+  const pending = sumOf(operations, ({ pending, overdue = 0 }) => pending - overdue);
+  return { failed, pending, all: sumOf(verdicts, ({ count }) => count) + pending };
+}
+
+function describeRequests({ timelines, outcomes, plan }: Compared): readonly Sentence[] {
+  const [a, b] = timelines.map(timelineText);
+  const [ours, theirs] = outcomes.map(countRequests);
+  if (ours.failed + theirs.failed > 0) {
+    const [few, many] = [ours, theirs].map(({ failed, all }) => `${formatNumber(failed)} of ${formatNumber(all)}`);
+    return [info(`Failed requests: ${many} in ${b}, and ${few} in ${a}.`)];
+  }
+  if (ours.pending !== theirs.pending)
+    return [
+      info(
+        `Requests without a result: ${formatNumber(theirs.pending)} in ${b}, and ${formatNumber(ours.pending)} in ${a}.`,
+      ),
+    ];
+  // Without a judge, a wrong result would not count as failed.
+  return ours.all + theirs.all > 0 && hasJudge(plan.system) ? [info('No request fails in either run.')] : [];
+}
+
+/** The metrics that the scenario names go first. Among several, the largest relative difference counts. */
+function describeMetric({ timelines, outcomes, rows }: Compared): readonly Sentence[] {
+  const all = [...rows.main, ...rows.numbers];
+  if (all.length === 0) return rows.omitsRecoveries ? [] : [info('No metric differs.')];
+  const [largest] = (['named', 'others'] as const).flatMap((part) =>
+    all
+      .flatMap((row) => {
+        const [ours, theirs] = outcomes.map((outcome) => outcome[part].get(row.name)?.value ?? null);
+        if (ours === null || theirs === null) return [];
+        return { ...row, share: Math.abs(theirs - ours) / Math.max(Math.abs(ours), Math.abs(theirs)) };
+      })
+      .sort((one, other) => other.share - one.share),
+  );
+  if (largest === undefined) return [];
+  const [a, b] = timelines.map(timelineText);
+  return [info(`The metric "${largest.name}" is ${largest.values[1]} in ${b}, and ${largest.values[0]} in ${a}.`)];
+}
