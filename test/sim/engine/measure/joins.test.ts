@@ -42,3 +42,18 @@ test('replacements for which gossip has no room get the warning', () => {
   const churn = 'churn: { sessions: { length: 5s, downtime: 1s, return: false } }';
   expect(collect(`system: gossip, nodes: 4, ${churn}`)).toContainEqual(expect.stringContaining('could not join'));
 });
+
+test.each([
+  [3, true],
+  [10, false],
+])('under churn, a ring of %i bits says that it has used up its identifiers: %s', (bits, isFull) => {
+  const texts = collect(`system: chord, nodes: 4, config: { idBits: ${bits} }, churn: { sessions: { length: 3s } }`);
+  expect(texts.some((text) => /8 identifiers.*idBits/.test(text))).toBe(isFull);
+});
+
+test('a scripted join says so too', () => {
+  const keys = 'system: chord, duration: 2s, nodes: 8, config: { idBits: 3 }, script: { at: 1s, join: {} }';
+  const run = new Simulation(loadText(`{ ${keys} }`).plan);
+  run.run();
+  expect(run.faults[0].why).toContain('idBits');
+});
