@@ -8,18 +8,21 @@ import type { Plan, System } from '../../sim/index.ts';
 import { validateExercise } from '../../sim/lesson/exercise-runs.ts';
 import { validateAnswers } from '../../sim/lesson/instance.ts';
 import { createLesson } from '../../sim/lesson/lesson.ts';
+import { describeExpectedPanel, isPanel } from '../../sim/lesson/panels.ts';
 import { type ReadSource, validateFigures } from '../../sim/lesson/validate-figures.ts';
 import { isLecture } from '../../sim/recording/lecture.ts';
 import { listFailedExpectations } from '../../sim/recording/lost-effect.ts';
-import { findMovedEntry } from '../../sim/recording/moved-entries.ts';
+import { findMovedEntry, listEntries } from '../../sim/recording/moved-entries.ts';
 import { isRepeatable, withRecordedOutputs } from '../../sim/recording/outputs.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { compareRuns, losesRealRun, rerecordAll } from '../../sim/recording/rerecord.ts';
 import { formatRecordingProblem, locateInBlock, locatePath } from '../../sim/recording/source-location.ts';
-import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
+import { formatProblems, loadScenario, type Problem } from '../../sim/scenario/load.ts';
+import { findChangedTexts } from '../../sim/scenario/syntax/prose.ts';
 import { InputError } from '../process/errors.ts';
 import { portableJoin } from '../process/paths.ts';
 import { withRunErrors } from '../process/run-errors.ts';
+import { warnOfProblems } from './changed-texts.ts';
 import type { FileContext } from './context.ts';
 import { readScenarioBeside } from './draft-scenario.ts';
 import { loadRecording, warnOfLostEffect } from './read-recording.ts';
@@ -50,7 +53,29 @@ export function readDraft(
   // Hosted code runs as it is now.
   const outputs = isRepeatable(draft) ? undefined : draft.outputs;
   const given = { ...withSteps(draft), outputs, scenario: { ...draft.scenario, text } };
-  return { file, written: decodeTextLossy(bytes), given };
+  const read = { file, written: decodeTextLossy(bytes), given };
+  warnOfMistakes(read, context);
+  return read;
+}
+
+/** Mistakes with which a draft still plays. */
+function warnOfMistakes(draft: Draft, context: FileContext): void {
+  const { file, written, given } = draft;
+  warnOfProblems(findChangedTexts(written, file), written, context);
+  warnOfProblems(...locateInDraft(draft, findChangedTexts(given.scenario.text, nameScenario(draft))), context);
+  warnOfProblems(findUnknownPanels(draft), written, context);
+}
+
+/** Only the first few, since each location costs a parse of the file. */
+function findUnknownPanels({ file, written, given }: Draft): readonly Problem[] {
+  const unknown = listEntries(given).flatMap((entry) => {
+    const panel = entry.kind === 'bookmark' ? entry.panel : null;
+    return panel === null || isPanel(panel) ? [] : { panel, path: [...entry.path, 'panel'] };
+  });
+  return unknown.slice(0, 5).map(({ panel, path }) => {
+    const [expected, hint] = [`unknown panel "${panel}", so the picture is shown`, describeExpectedPanel(panel)];
+    return { file, ...locatePath(written, path), path: path.join('.'), found: null, expected, hint };
+  });
 }
 
 /** A hand-written bookmark of a lecture shows the list of steps, like one that was set after `)`. */
@@ -61,25 +86,31 @@ function withSteps(draft: Recording): Recording {
 }
 
 /** Checks the scenario as strictly as a new one. @throws InputError with the lines of the file that has it. */
-function planDraft({ file, written, given }: Draft, systems: ReadonlyMap<string, System>): Plan {
-  const { scenario, overrides, seed } = given;
-  const beside = portableJoin(dirname(file), scenario.file);
+function planDraft(draft: Draft, systems: ReadonlyMap<string, System>): Plan {
+  const { scenario, overrides, seed } = draft.given;
   const loaded = loadScenario(scenario.text, {
-    file: beside,
+    file: nameScenario(draft),
     systems,
     overrides,
     checkSize: fitsInMemory,
     ...(seed !== null && { seed }),
   });
   if (loaded.ok) return loaded.plan;
-  if (!/^scenario:/m.test(written)) throw new InputError(formatProblems(loaded.problems, scenario.text));
+  throw new InputError(formatProblems(...locateInDraft(draft, loaded.problems)));
+}
+
+const nameScenario = ({ file, given }: Draft) => portableJoin(dirname(file), given.scenario.file);
+
+/** The problems of the scenario with the text that they refer to: that of the draft, if the scenario is in it. */
+function locateInDraft({ file, written, given }: Draft, problems: readonly Problem[]): [readonly Problem[], string] {
+  if (problems.length === 0 || !/^scenario:/m.test(written)) return [problems, given.scenario.text];
   const block = locatePath(written, ['scenario']);
-  const problems = loaded.problems.map((each) =>
+  const moved = problems.map((each) =>
     each.line === null
       ? each
       : { ...each, file, ...locateInBlock(written, block, { line: each.line, column: each.column ?? 1 }) },
   );
-  throw new InputError(formatProblems(problems, written));
+  return [moved, written];
 }
 
 /**

@@ -56,7 +56,7 @@ export function loadRecording(
     if (!(error instanceof RecordingError)) throw error;
     const isEdited = error.kind === 'changed' || (error.kind === 'cut' && looksLikeDraft(bytes));
     const hint = `\n  hint: if you changed it on purpose, run ${commandName(env)} replay --rewrite ${shellQuote(file)}`;
-    throw new InputError(isEdited ? error.message + hint : error.message);
+    throw new InputError([escapeLine(error.message), ...error.details].join('\n') + (isEdited ? hint : ''));
   }
 }
 

@@ -54,17 +54,17 @@ const TIME = { error: 'expected a time, such as 20s or 1m30s' };
 export const zTime = z.union([z.string().refine((text) => parseDuration(text) !== null, TIME), z.literal(0)], TIME);
 
 /** YAML reads the name `52` as a number. */
-const name = z.union([z.string().min(1), z.number().transform(String)], { error: 'expected a name' });
+export const zName = z.union([z.string(), z.number().transform(String)], { error: 'expected a name' });
 
 const sequence = z.strictObject({
   from: zTime.optional(),
   processes: z
-    .array(name)
+    .array(zName)
     .min(1, { error: 'expected at least one process' })
     .max(MAX_LANES, { error: `expected at most ${MAX_LANES} processes` })
     .refine((all) => new Set(all).size === all.length, { error: 'expected different processes' })
     .optional(),
-  messages: z.array(name).optional(),
+  messages: z.array(zName).optional(),
 });
 
 const compare = z.strictObject({
@@ -74,7 +74,7 @@ const compare = z.strictObject({
     })
     .min(1, { error: 'expected at least one change' }),
   at: zTime.optional(),
-  labels: z.tuple([name, name], { error: 'expected two labels' }).optional(),
+  labels: z.tuple([zName, zName], { error: 'expected two labels' }).optional(),
 });
 
 const code = z.strictObject({

@@ -1,4 +1,5 @@
-import { parseAllDocuments } from 'yaml';
+import { parseDocument } from 'yaml';
+import { parseYaml } from '../scenario/syntax/document.ts';
 
 /**
  * What a scenario says, without its comments and layout: two texts with the same content give the
@@ -6,9 +7,8 @@ import { parseAllDocuments } from 'yaml';
  */
 export function scenarioContent(text: string): string {
   try {
-    const documents = parseAllDocuments(text, { intAsBigInt: true });
-    if (documents.some(({ errors }) => errors.length > 0)) return text;
-    const values = documents.map((document) => document.toJS({ mapAsMap: true }));
+    if (parseYaml(text).errors.length > 0) return text;
+    const values = [parseDocument(text, { intAsBigInt: true, uniqueKeys: false }).toJS({ mapAsMap: true })];
     return JSON.stringify(values, (_, value: unknown) => {
       if (value instanceof Map) return { entries: [...value] };
       // JSON has no big integers and no infinity.

@@ -1,8 +1,9 @@
 /** The schemas for the lesson parts of a recording. `sim/recording/read.ts` has the rest. */
 import { z } from 'zod';
 import { type Choices, HIDDEN_PARTS, LETTERS } from '../recording/recording.ts';
+import { didYouMean } from '../scenario/errors/problem.ts';
 import type { LessonDetails } from './course.ts';
-import { zTime } from './figures.ts';
+import { zName, zTime } from './figures.ts';
 import { ANSWER_KINDS, type TypedAnswer } from './typed-answer.ts';
 
 /** YAML reads `52` as a number, and people do not expect that. */
@@ -15,7 +16,7 @@ export type ChoiceRule = 'text' | 'reason' | 'one right' | 'different';
 const violates = (rule: ChoiceRule, error: string) => ({ error, params: { rule } });
 
 const peerChoices = z
-  .strictObject({ peers: z.array(z.string()).min(2).max(LETTERS.length), right: z.string() })
+  .strictObject({ peers: z.array(zName).min(2).max(LETTERS.length), right: zName })
   .refine(({ peers, right }) => peers.includes(right), violates('one right', 'expected `right` to be one of `peers`'));
 
 const choice = z
@@ -51,11 +52,20 @@ const choiceList = z
 
 /** Not a union, whose issues would not say what is wrong with the intended form. */
 export const zChoices = z.unknown().transform((given, context): Choices => {
-  const parsed = (Array.isArray(given) ? choiceList : peerChoices).safeParse(given);
+  const parsed = (Array.isArray(given) ? choiceList : peerChoices).safeParse(given, ISSUE_TEXTS);
   if (parsed.success) return parsed.data;
   for (const issue of parsed.error.issues) context.addIssue({ code: 'custom', ...forwardIssue(issue) });
   return z.NEVER;
 });
+
+/** For `safeParse`. As in a scenario, an unknown key gets the nearest known one. Zod's own text lists all unknown keys. */
+export const ISSUE_TEXTS: z.core.ParseContext<z.core.$ZodIssue> = {
+  error(issue) {
+    if (issue.code !== 'unrecognized_keys' || !(issue.inst instanceof z.ZodObject)) return undefined;
+    const [[key], known] = [issue.keys, Object.keys(issue.inst.shape)];
+    return `unknown key "${key}"; ${didYouMean(key, known) ?? `expected one of: ${known.join(', ')}`}`;
+  },
+};
 
 /**
  * Forwards an issue to an outer schema. `params` keeps an unknown key, so that the error can point

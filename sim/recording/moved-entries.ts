@@ -1,6 +1,7 @@
 /** `--rewrite` replaces the draft, so it must not lose the time that an author has written. */
-import { type Document, parseDocument } from 'yaml';
+import type { Document } from 'yaml';
 import { formatDuration } from '../base/time.ts';
+import { parseYaml } from '../scenario/syntax/document.ts';
 import type { Recording, RunPosition } from './recording.ts';
 import type { RecordingProblem } from './source-location.ts';
 
@@ -15,7 +16,7 @@ export function findMovedEntry(given: Recording, updated: Recording, text: strin
     const { path, event, us } = entry;
     const reached = recorded[index];
     if (us === reached.us && event === reached.event) continue;
-    draft ??= parseDocument(text);
+    draft ??= parseYaml(text);
     const key = ['at', 'us', 'event'].find((each) => draft?.hasIn([...path, each]));
     if (key === 'event' && event !== reached.event)
       return { path: [...path, key], what: 'expected a time in place of the event number, such as `at: 5s`' };
@@ -32,7 +33,7 @@ export const isAtWrittenTime = ({ us, slackUs = 0 }: RunPosition, reachedUs: num
   reachedUs >= us && reachedUs <= us + slackUs;
 
 /** The entries of all branches, each with its path in the file and with how its branch ended. */
-function listEntries(recording: Recording) {
+export function listEntries(recording: Recording) {
   const list = ({ moments, ended }: Pick<Recording, 'moments' | 'ended'>, above: readonly PropertyKey[]) =>
     moments.map((entry, index) => ({ ...entry, how: ended.how, path: [...above, 'moments', index] }));
   const listOthers = (key: 'earlier' | 'later') =>

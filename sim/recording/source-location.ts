@@ -1,6 +1,7 @@
 /** Finds the line and column of a value in the text of a recording, for an error. */
-import { isMap, isNode, isScalar, LineCounter, parseDocument } from 'yaml';
+import { isMap, isNode, isScalar } from 'yaml';
 import type { SourceLocation } from '../scenario/plan.ts';
+import { createLocator, parseYaml } from '../scenario/syntax/document.ts';
 
 /**
  * A problem in a recording that shows only when it is played. The caller has the text, and adds the
@@ -18,15 +19,13 @@ export interface RecordingProblem {
  * @param key a key of that value, to locate instead.
  */
 export function locatePath(text: string, path: readonly PropertyKey[], key?: unknown): SourceLocation {
-  const lineCounter = new LineCounter();
-  const document = parseDocument(text, { lineCounter });
+  const document = parseYaml(text);
   for (let length = path.length; length >= 0; length--) {
     const value: unknown = document.getIn(path.slice(0, length), true);
     const pair = isMap(value) ? value.items.find((each) => isScalar(each.key) && each.key.value === key) : undefined;
     const node = pair?.key ?? value;
     if (!isNode(node) || node.range == null) continue;
-    const { line, col } = lineCounter.linePos(node.range[0]);
-    return { line, column: col };
+    return createLocator(text)(node.range[0]);
   }
   return { line: 1, column: 1 };
 }

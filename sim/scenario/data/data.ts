@@ -3,14 +3,15 @@
  * embedded under `data:`, because recordings, HTML files, studies and workers have only the
  * scenario's text.
  */
-import { isMap, isNode, parseDocument } from 'yaml';
+import { isMap, isNode } from 'yaml';
+import { parseYaml } from '../syntax/document.ts';
 
 /** Adds the contents of files to the end of a valid scenario. Its keys keep their line numbers. */
 export function withData(text: string, files: Readonly<Record<string, string>>): string {
   // Tabs at the end are empty cells.
   const entries = Object.entries(files).map(([name, content]) => [name, content.replace(/(?<![ \r\n])[ \r\n]+$/, '')]);
   if (entries.length === 0) return text;
-  const root = parseDocument(text).contents;
+  const root = parseYaml(text).contents;
   const last = isMap(root) ? root.items.at(-1) : undefined;
   if (isMap(root) && root.flow && last !== undefined) {
     // The scenario is written as JSON. A comma or a comment may follow its last value.

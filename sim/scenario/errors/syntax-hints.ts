@@ -1,14 +1,19 @@
 /** Hints for errors that are hard to see, or whose message points at the wrong cause. */
+import { findQuoteHint } from '../syntax/prose.ts';
 import type { Problem } from './problem.ts';
+
+/** Each hint reads the whole line, which may have thousands of problems. */
+const MAX_HINTS = 100;
 
 /** Adds a hint to each problem whose line has such a cause. */
 export function withSyntaxHints(problems: readonly Problem[], text: string): readonly Problem[] {
   const lines = text.split(/\r?\n/);
-  return problems.map((problem) => {
+  return problems.map((problem, index) => {
+    if (index >= MAX_HINTS) return problem;
     const cause =
       problem.line === null || problem.excerpt !== undefined
         ? findListHint(problem)
-        : findSyntaxHint(lines[problem.line - 1] ?? '');
+        : findSyntaxHint(lines, problem.line - 1);
     return cause === null ? problem : { ...problem, hint: cause };
   });
 }
@@ -29,7 +34,11 @@ const CURLY_QUOTES = /[“”„«»‘’]/;
 /** `nodes:8`, but not a time, or the value in `address: localhost:5000`. */
 const NO_SPACE = /(?:^|[\s{,])(?<!: *)([A-Za-z][\w-]*):([^\s:/,}\]][^\s,}\]]*)/;
 
-export function findSyntaxHint(line: string): string | null {
+/** @param index of the line with the error. */
+export function findSyntaxHint(lines: readonly string[], index: number): string | null {
+  const line = lines[index] ?? '';
+  const quotes = findQuoteHint(lines, index);
+  if (quotes !== null) return quotes;
   const [invisible] = INVISIBLE.exec(line) ?? [];
   if (invisible !== undefined) {
     const code = invisible.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');

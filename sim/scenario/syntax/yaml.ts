@@ -3,11 +3,12 @@
  * core tags, and limits on size, depth and expanded aliases, so that no file can exhaust the
  * memory.
  */
-import { isAlias, isMap, isScalar, isSeq, type Pair, parseDocument, type YAMLError, type YAMLMap } from 'yaml';
-import { firstIndex } from '../../base/collections.ts';
+import { isAlias, isMap, isScalar, isSeq, type Pair, type YAMLError, type YAMLMap } from 'yaml';
 import type { Problems } from '../errors/problem.ts';
 import { isTooLong } from '../language/bounds.ts';
-import { findDeepNesting } from './nesting.ts';
+import { createLocator, parseYaml, TWICE } from './document.ts';
+import { findBrokenProse, NEEDS_QUOTES } from './prose.ts';
+import { MAX_DEPTH, MAX_YAML_NODES, TOO_DEEP } from './limits.ts';
 import {
   listTree,
   type MapEntry,
@@ -19,9 +20,6 @@ import {
   type ValueSource,
 } from './tree.ts';
 
-export const MAX_YAML_NODES = 100_000;
-export const MAX_DEPTH = 48;
-
 /** Returns the location of an offset in the text. */
 type Locate = (offset: number) => ValueSource;
 
@@ -31,17 +29,8 @@ export function treeFromYaml(text: string, problems: Problems): Tree | null {
     problems.value([], null, `a scenario has at most 1 MiB of text, this one has ${text.length} characters`);
     return null;
   }
-  return parseTree(text, problems, locator(text));
-}
-
-/** The parser's own line counter misses line breaks in some unclosed quotes. */
-function locator(text: string): Locate {
-  const starts = [0];
-  for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) starts.push(at + 1);
-  return (offset) => {
-    const line = firstIndex(starts.length, (index) => starts[index] > offset);
-    return { kind: 'file', line, column: offset - starts[line - 1] + 1 };
-  };
+  const locate = createLocator(text);
+  return parseTree(text, problems, (offset) => ({ kind: 'file', ...locate(offset) }));
 }
 
 /** Parses the value of `--set path=value`. */
@@ -54,9 +43,6 @@ export function treeFromOverride(text: string, path: string, problems: Problems)
 export function isShortVersion(path: string, written: string): boolean {
   return /^\d+\.\d+0$/.test(written) && /^((scenario\..+\.)?set\.|vary\.)?version(\.\d+)?$/.test(path);
 }
-
-const parseYaml = (text: string) =>
-  parseDocument(text, { prettyErrors: false, version: '1.2', schema: 'core', merge: false });
 
 /** A key at the start of a line, without a space after its colon: `idBits:8`, or `- at:5s`. */
 const GLUED_KEY = /^( *(?:- +)?)[A-Za-z][\w -]*:(?=[^\s/])/gm;
@@ -81,15 +67,13 @@ function findGluedKey(text: string, { pos: [errorAt], code }: YAMLError): number
 }
 
 function parseTree(text: string, problems: Problems, locate: Locate): Tree | null {
-  const deep = findDeepNesting(text);
-  if (deep !== null) {
-    problems.at(locate(deep), [], null, TOO_DEEP);
-    return null;
-  }
   const document = parseYaml(text);
   const errors = [...document.errors, ...document.warnings];
   const glued = document.errors.length > 0 ? findGluedKey(text, errors[0]) : null;
-  if (glued !== null) problems.at(locate(glued), [], null, 'not YAML: expected "key: value"');
+  // The value of an override has no key.
+  const prose = errors.length > 0 && locate(0).kind === 'file' ? findBrokenProse(text, errors[0]) : null;
+  if (prose !== null) problems.at({ kind: 'file', ...prose }, [], null, NEEDS_QUOTES);
+  else if (glued !== null) problems.at(locate(glued), [], null, 'not YAML: expected "key: value"');
   else for (const error of errors) problems.at(locate(error.pos[0]), [], null, describeYamlError(error));
   if (errors.length > 0) return null;
   const start = locate(0);
@@ -101,19 +85,16 @@ function parseTree(text: string, problems: Problems, locate: Locate): Tree | nul
 
 function describeYamlError(error: YAMLError): string {
   switch (error.code) {
-    case 'DUPLICATE_KEY':
-      return TWICE;
     case 'MULTIPLE_DOCS':
       return 'a scenario is one YAML document, and here a second one begins';
+    case 'DUPLICATE_KEY':
     case 'RESOURCE_EXHAUSTION':
-      return TOO_DEEP;
+      return error.message;
     default:
       return `not YAML: ${error.message}`;
   }
 }
 
-const TWICE = 'duplicate key in this map';
-const TOO_DEEP = `nested deeper than ${MAX_DEPTH} levels`;
 const CORE_TAGS = new Set(
   ['str', 'int', 'float', 'bool', 'null', 'map', 'seq'].map((name) => `tag:yaml.org,2002:${name}`),
 );

@@ -1,6 +1,6 @@
 /** Tells a study from a scenario, also in JSON, and in a file with syntax errors. */
-import { isMap, isScalar, parseDocument } from 'yaml';
-import { findDeepNesting } from '../../scenario/syntax/nesting.ts';
+import { isMap, isScalar } from 'yaml';
+import { parseYaml } from '../../scenario/syntax/document.ts';
 
 /** The question of a study; null for a scenario. */
 export function findStudyQuestion(text: string): string | null {
@@ -15,7 +15,7 @@ export function isScenarioText(text: string): boolean {
 function findTopLevelValue(text: string, key: string): string | null {
   // Most files need not be parsed.
   if (!new RegExp(`${key}["']?\\s*:`).test(text)) return null;
-  const root = findDeepNesting(text) === null ? parseDocument(text, { prettyErrors: false }).contents : null;
+  const root = parseYaml(text).contents;
   const value = isMap(root) ? root.get(key, true) : undefined;
   if (value !== undefined) return isScalar(value) ? String(value.value ?? '').trim() : '';
   // A syntax error may hide the key from the parser.

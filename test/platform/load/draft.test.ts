@@ -6,6 +6,8 @@ import { ownRuns } from '../../../cli/site/own-runs.ts';
 import { loadPlayableRecording } from '../../../platform/load/recording.ts';
 import { systems as shipped } from '../../../protocols/registry.ts';
 import { looksLikeDraft } from '../../../sim/recording/read.ts';
+import { isPanel, MAIN_PANELS } from '../../../sim/lesson/panels.ts';
+import { PANELS } from '../../../tui/components/panels.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 import { systems } from '../../support/systems/greeters.ts';
@@ -87,7 +89,7 @@ test('a draft is read only once, as a pipe requires', async () => {
 
 test('a missing space in the draft itself is named', async () => {
   writeDraft(FEW, undefined, 'seed:5\nfile: a.yaml\n');
-  await expect(load()).rejects.toThrow(/^a\.recording:4:.*seed: 5/);
+  await expect(load()).rejects.toThrow(/^a\.recording:4:.*seed: 5/s);
 });
 
 test('an incomplete action is a mistake of the author', async () => {
@@ -96,6 +98,56 @@ test('an incomplete action is a mistake of the author', async () => {
     code: 2,
     err: expect.stringContaining('"crash" cannot be done'),
   });
+});
+
+test.each([
+  ['replay a.recording', 'a.yaml:4:13', ''],
+  ['replay --rewrite a.recording', 'a.recording:8:15', inline(`${FEW}title: Peer #1`)],
+  ['a.yaml', 'a.yaml:4:13', ''],
+])('%s warns of a title that is cut, at %s', async (command, location, more) => {
+  writeDraft(`${FEW}title: Peer #1\n`, undefined, more);
+  const { code, err } = await run(command);
+  expect(code).toBe(0);
+  expect(err).toMatch(new RegExp(`warning: ${location}: .*"Peer #1"`, 's'));
+});
+
+test('--set warns of a title that is cut', async () => {
+  writeDraft(FEW);
+  expect((await sim(['a.yaml', '--set', 'title=Peer #1'], { env })).err).toMatch(/--set title: .*"Peer #1"/s);
+});
+
+test('a rewrite prints the part of a note that it drops', async () => {
+  writeFiles(folder, { 'a.recording': writeDraft(FEW).replace(/\[.*/, '\n- bookmark: A\n  note: Finger #1 of 3') });
+  expect((await run('replay --rewrite a.recording')).err).toContain('note: "Finger #1 of 3"');
+});
+
+test('a title that looks like a number keeps its digits', async () => {
+  writeDraft(FEW, '{ bookmark: 1.10, note: 007 }');
+  expect((await load()).moments).toMatchObject([{ title: '1.10', note: '007' }]);
+});
+
+test('a peer may be a number wherever a name may stand', async () => {
+  const names = 'look: 17, ask: Who?, choices: { peers: [3, 17], right: 17 }, sequence: { processes: [3] }';
+  writeDraft('system: chord\nduration: 1s\nconfig: { idBits: 6, ids: [3, 17] }\n', `{ bookmark: A, ${names} }`);
+  const { recording } = await loadPlayableRecording('a.recording', { env, systems: async () => shipped });
+  expect(recording.moments).toMatchObject([{ look: '17', choices: { peers: ['3', '17'], right: '17' } }]);
+});
+
+test.each([
+  ['time', 'space-time'],
+  ['metric', 'metrics'],
+  ['space-time', undefined],
+  ['answers', undefined],
+])('the panel %s plays, with a warning that proposes %s', async (panel, meant) => {
+  writeDraft(FEW, `{ bookmark: A, panel: ${panel} }`);
+  const { code, err } = await run('replay a.recording');
+  expect(code).toBe(0);
+  expect(/a\.recording:3:\d+: .*unknown panel.*did you mean (\S+)\?/s.exec(err)?.[1]).toBe(meant);
+});
+
+test('the dashboard has each panel that a bookmark may name, and the reverse', () => {
+  expect(MAIN_PANELS.filter((name) => !(name in PANELS))).toEqual([]);
+  expect(Object.keys(PANELS).filter((name) => !isPanel(name))).toEqual([]);
 });
 
 describe('a draft does not read', () => {

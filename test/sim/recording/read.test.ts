@@ -74,8 +74,8 @@ test('each mistake has a message', () => {
       "a.recording:39:10: invalid recording: trail.every: Too small: expected number to be >=1",
       "a.recording:40:11: invalid recording: trail.checks.1: expected three hexadecimal digits",
       "a.recording:6:7: invalid recording: seed: Invalid input: expected string, received number",
-      "a.recording:25:5: invalid recording: moments.0: Unrecognized key: "looks"",
-      "a.recording:4:1: invalid recording: Unrecognized key: "engin"",
+      "a.recording:25:5: invalid recording: moments.0: unknown key "looks"; did you mean "look"?",
+      "a.recording:4:1: invalid recording: unknown key "engin"; did you mean "engine"?",
       "a.recording:21:15: invalid recording: Nested mappings are not allowed in compact mappings",
     ]
   `);
@@ -194,7 +194,7 @@ describe('a recording', () => {
 
   test('has no aliases', () => {
     expect(flawOf(draftText('moments: &a []\noverrides: *a'), true)).toMatch(
-      /^malformed a: invalid recording: .*[Aa]lias/,
+      /^malformed a:4:12: invalid recording: .*[Aa]lias/,
     );
   });
 
@@ -246,7 +246,7 @@ describe('in a draft,', () => {
   test('a mistyped key of a choice has its own place', () => {
     const lines = `moments:\n  - bookmark: a\n    choices:\n      - { text: a, rihgt: true }\n      - { text: b, right: true }`;
     expect(flawOf(draftText(lines), true)).toBe(
-      'malformed a:6:20: invalid recording: moments.0.choices.0: Unrecognized key: "rihgt"',
+      'malformed a:6:20: invalid recording: moments.0.choices.0: unknown key "rihgt"; did you mean "right"?',
     );
   });
 });

@@ -41,7 +41,7 @@ mistakesIn('YAML itself', [
     '5:1 not YAML: Flow map in block collection must be sufficiently indented and end with a }',
   ],
   ['a tab', 'network:\n	loss: 1%', '5:1 not YAML: Tabs are not allowed as indentation'],
-  ['a reserved character', 'title: `x`', '4:8 not YAML: Plain value cannot start with reserved character `'],
+  ['a reserved character', 'seed: `x`', '4:7 not YAML: Plain value cannot start with reserved character `'],
   ['a second document', '---\nsystem: echo', '4:1 a scenario is one YAML document, and here a second one begins'],
   ['an alias of nothing', 'config: *settings', '4:9 config: there is no &settings before this'],
   ['an alias within its own anchor', 'faults: &f [ *f ]', '4:14 faults.0: *f is inside its own anchor'],

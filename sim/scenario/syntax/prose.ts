@@ -1,0 +1,168 @@
+/**
+ * Ordinary prose is not always a YAML text. ` #` begins a comment, a colon begins a map, and `*`, `&`
+ * or `[` at its start have meanings too. This file finds such values in any YAML file, and gives the
+ * quoted form that keeps them. It knows prose by its key.
+ */
+import { isMap, isScalar, isSeq, type Scalar, visit, type YAMLError } from 'yaml';
+import type { Problem } from '../errors/problem.ts';
+import type { SourceLocation } from '../plan.ts';
+import { createLocator, parseYaml } from './document.ts';
+
+/** In scenarios, studies, lectures and lessons. */
+const KEYS = 'title|study|bookmark|inject|note|ask|text|because|topic|task|hint|solved|label';
+const KEY = new RegExp(`^(?:${KEYS})$`);
+/** The key of an entry on a line of its own. The first group is its indentation. */
+const BLOCK_KEY = new RegExp(`^( *(?:- +)?)(${KEYS}): +(?=[^\\s#]|#\\S)`);
+/** An entry in braces. Its value ends before the next key, or at the last brace. */
+const FLOW_ENTRY = new RegExp(`[{,] *(${KEYS}): +(?!["'{ ])(.+?)(?=, *[a-z]+: | *\\}[ ,\\]}]*$| *\\}, *\\{)`, 'g');
+/** No entry of prose is longer, and a search in a longer one could be slow. */
+const MAX_LENGTH = 2000;
+
+export const isProseKey = (key: unknown) => typeof key === 'string' && KEY.test(key);
+
+/** Single quotes where double ones would need escapes. */
+function adviseQuotes(key: unknown, prose: string): string {
+  const quoted = /["\\]/.test(prose) ? `'${prose.replaceAll("'", "''")}'` : `"${prose}"`;
+  return `put the text in quotes: ${key}: ${quoted}`;
+}
+
+// --- Prose that causes an error ---
+
+export const NEEDS_QUOTES = 'YAML cannot read this text as it is written';
+/** The parser notices an open quote or bracket only in a later line. So many lines above are searched. */
+const MAX_LINES_ABOVE = 200;
+
+/** Where the prose is that has caused this syntax error; null if it has another cause. */
+export function findBrokenProse(text: string, { code, pos }: YAMLError): SourceLocation | null {
+  const location = createLocator(text)(pos[0]);
+  const lines = text.split(/\r?\n/, location.line + MAX_LINES_ABOVE);
+  const isUnclosed = code === 'MISSING_CHAR' || code === 'BAD_INDENT';
+  for (let line = Math.max(1, location.line - (isUnclosed ? MAX_LINES_ABOVE : 0)); line <= location.line; line++) {
+    if (findQuoteHint(lines, line - 1) === null) continue;
+    return line === location.line ? location : { line, column: lines[line - 1].search(/\S/) + 1 };
+  }
+  return null;
+}
+
+/** The advice for an error in this line, if the line belongs to prose that YAML does not read as a text. */
+export function findQuoteHint(lines: readonly string[], index: number): string | null {
+  const entry = findBlockEntry(lines, index);
+  if (entry === null) return findFlowHint(lines[index] ?? '');
+  const [key, value] = entry;
+  if (value.length > MAX_LENGTH || isValid(`${key}: ${value}`)) return null;
+  const prose = value.replace(/\s*\n\s*/g, ' ').trim();
+  // In `'it's'`, the outer quotes are no part of the text.
+  return adviseQuotes(key, /^(["']).*\1$/.test(prose) ? prose.slice(1, -1) : prose);
+}
+
+/** The key and the value of the entry of prose that has this line. Its further lines are indented more than its key. */
+function findBlockEntry(lines: readonly string[], index: number): readonly [key: string, value: string] | null {
+  const first = Math.max(0, index - 20);
+  const start = first + lines.slice(first, index + 1).findLastIndex((line) => BLOCK_KEY.test(line));
+  const [head, indent, key] = BLOCK_KEY.exec(lines[start] ?? '') ?? [];
+  if (head === undefined) return null;
+  let end = start + 1;
+  // A deeper line that looks like an entry has a wrong indentation, which quotes would not fix.
+  while (lines[end]?.search(/\S/) > indent.length && !/^ *[a-z]\w*: /.test(lines[end])) end++;
+  return index < end ? [key, lines.slice(start, end).join('\n').slice(head.length)] : null;
+}
+
+function findFlowHint(line: string): string | null {
+  const entries = line.length > MAX_LENGTH ? [] : [...line.matchAll(FLOW_ENTRY)];
+  const [, key, prose] = entries.find(([, key, value]) => !isValid(`{ ${key}: ${value} }`)) ?? [];
+  return prose === undefined ? null : adviseQuotes(key, prose);
+}
+
+/**
+ * Whether this is a valid map of one key, with a scalar as its value. A system may use such a key for
+ * an operation or a setting, so a map with values and a list of words count too: `ask: { node: n1 }`.
+ */
+function isValid(entry: string): boolean {
+  const { contents, errors, warnings } = parseYaml(entry);
+  const [first, second] = isMap(contents) ? contents.items : [];
+  if (errors.length + warnings.length > 0 || first === undefined || second !== undefined) return false;
+  const { key, value } = first;
+  if (isMap(value)) return value.items.every((each) => each.value !== null);
+  return isScalar(value) ? value.value !== null : isSeq(value) && !/^(title|bookmark|note|ask)$/.test(String(key));
+}
+
+// --- Prose that is changed without an error ---
+
+/** A warning for each text of which YAML drops or changes a part. @param text valid YAML. */
+export function findChangedTexts(text: string, file: string): readonly Problem[] {
+  const locate = createLocator(text);
+  const found: Problem[] = [];
+  visit(parseYaml(text), {
+    Pair(_, { key, value }) {
+      if (!isScalar(key) || !isScalar(value)) return;
+      const change = findComment(text, key, value) ?? findProperty(text, key, value) ?? findEscape(text, key, value);
+      if (change === null) return;
+      const hint = adviseQuotes(key.value, change.prose.replace(/\s*\n\s*/g, ' ').trim());
+      found.push({ file, ...locate(change.offset), path: String(key.value), found: null, expected: change.what, hint });
+    },
+  });
+  return found;
+}
+
+interface Change {
+  readonly offset: number;
+  readonly what: string;
+  /** What the author has probably meant. */
+  readonly prose: string;
+}
+
+/**
+ * People set a real comment off, by two spaces or by the column of their other comments, and put a
+ * space after its `#`. Under a key that is not prose, only a word before `#1` is suspect.
+ */
+function findComment(text: string, key: Scalar, { type, range }: Scalar): Change | null {
+  if (type !== 'PLAIN' || !range || !key.range) return null;
+  const [start, end] = range;
+  const [whole, gap, comment] = /^([ \t]*(?:\r?\n *)?)(#.*)/.exec(text.slice(end, end + MAX_LENGTH)) ?? [];
+  if (whole === undefined) return null;
+  const offset = end + gap.length;
+  const isGlued = /^#[^\s#]/.test(comment);
+  const isClose = !/\s\s|\t/.test(text.slice(offset - 2, offset));
+  const isSuspect = gap.includes('\n')
+    ? isProseKey(key.value) && isGlued && columnOf(text, offset) > columnOf(text, key.range[0])
+    : isProseKey(key.value)
+      ? isClose || isGlued
+      : isClose && /^#\d/.test(comment) && /^\p{L}/u.test(text[start]);
+  if (!isSuspect || isAligned(text, offset, isGlued)) return null;
+  const what = 'YAML reads the rest of this line as a comment, so the text ends here';
+  return { offset, what, prose: text.slice(start, end + whole.length) };
+}
+
+const columnOf = (text: string, offset: number) => offset - text.lastIndexOf('\n', offset) - 1;
+
+/** Whether a line nearby has a comment of the same style in this column, set off by two spaces. */
+function isAligned(text: string, offset: number, isGlued: boolean): boolean {
+  const column = columnOf(text, offset);
+  const above = text.slice(Math.max(0, offset - column - MAX_LENGTH), offset - column).split('\n');
+  const below = text
+    .slice(offset, offset + MAX_LENGTH)
+    .split('\n')
+    .slice(1);
+  return [...above, ...below].some(
+    (line) => line.startsWith('  #', column - 2) && /\S/.test(line[column + 1] ?? '') === isGlued,
+  );
+}
+
+/** YAML drops an anchor or a tag before a text: `&c. and more`, `!important`. */
+function findProperty(text: string, key: Scalar, { type, range, anchor }: Scalar): Change | null {
+  if (!isProseKey(key.value) || type !== 'PLAIN' || !range || !key.range) return null;
+  const prose = text.slice(key.range[1], range[1]).replace(/^\s*:\s*/, '');
+  if (!/^(&|!(?!!))/.test(prose) || (anchor !== undefined && text.includes(`*${anchor}`))) return null;
+  const what = `YAML reads the first word as ${prose.startsWith('&') ? 'an anchor' : 'a tag'}, and drops it`;
+  return { offset: range[1] - prose.length, what, prose };
+}
+
+/** In double quotes, the `\t` of `\times` is a tab. */
+function findEscape(text: string, key: Scalar, { type, range }: Scalar): Change | null {
+  if (!isProseKey(key.value) || type !== 'QUOTE_DOUBLE' || !range) return null;
+  const prose = text.slice(range[0] + 1, range[1] - 1);
+  const found = [...prose.matchAll(/\\(.)[a-z]?/g)].find(([whole]) => /^\\[abefrtv][a-z]/.test(whole));
+  if (found === undefined) return null;
+  const what = `in double quotes, YAML reads \\${found[1]} as a control character`;
+  return { offset: range[0] + 1 + found.index, what, prose };
+}

@@ -1,0 +1,41 @@
+/** Deep and wide files are refused before the YAML parser sees them, as scenarios and as recordings. */
+import { expect, test } from 'vitest';
+import { readRecording } from '../../../../sim/recording/read.ts';
+import { findExcess, MAX_YAML_NODES } from '../../../../sim/scenario/syntax/limits.ts';
+import { problemsOfLines } from '../load-lines.ts';
+
+const keys = (count: number) => Array.from({ length: count }, (_, index) => `k${index}: 1\n`).join('');
+const readDraft = (text: string) =>
+  readRecording(new TextEncoder().encode(`peerscope-recording: 1\n${text}`), 'a', { draft: true });
+
+test.each([
+  ['brackets', `a: ${'['.repeat(50_000)}`, 'nested deeper'],
+  ['braces in many lines', `a: ${'{ b:\n '.repeat(10_000)}`, 'nested deeper'],
+  ['dashes', `a:\n${'- '.repeat(20_000)}b`, 'nested deeper'],
+  ['the items of a list', `a: [${'1,'.repeat(MAX_YAML_NODES)}]`, 'more than 100000 values'],
+  ['the keys of a map', 'k: 1\n'.repeat(MAX_YAML_NODES + 1), 'more than 100000 values'],
+  ['stray brackets', `a: ${']'.repeat(MAX_YAML_NODES + 1)}`, 'more than 100000 values'],
+  ['empty lines under data', `data:${'\n'.repeat(1_000_001)}a: 1`, 'tokens'],
+])('%s are refused with the cause', (_, text, cause) => {
+  expect(problemsOfLines(text)).toContain(cause);
+  expect(() => readDraft(text)).toThrow(new RegExp(`^a:\\d+:\\d+: .*${cause}`));
+});
+
+test('brackets and commas in texts and comments, and many lists in a row, exceed no limit', () => {
+  const many = '[,'.repeat(MAX_YAML_NODES + 1);
+  expect(findExcess(`a: "${many}" # ${many}\nb: |\n  ${many}\nc:\n${'- - [1]\n'.repeat(1_000)}`)).toBeNull();
+});
+
+test('a script with as many values as a scenario may have is within the limits', () => {
+  expect(findExcess(`script:\n${'  - { at: 1s, crash: n1 }  # why\n'.repeat(MAX_YAML_NODES / 3 - 1)}`)).toBeNull();
+});
+
+test('of many unknown keys in a draft, the error names one', () => {
+  expect(() => readDraft(`moments: []\n${keys(1_000)}`)).toThrow(
+    /^a:3:1: invalid recording: unknown key "k0"; .{0,200}$/,
+  );
+});
+
+test('a draft cannot have a key twice', () => {
+  expect(() => readDraft('moments:\n  - { bookmark: a, note: b, note: c }')).toThrow(/^a:3:29: .*duplicate key/);
+});
