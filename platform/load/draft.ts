@@ -2,6 +2,7 @@
 
 import { dirname } from 'node:path';
 import packageJson from '../../package.json' with { type: 'json' };
+import { placeStops } from '../../session/recording/draft-stops.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { decodeTextLossy } from '../../sim/files/text.ts';
 import type { Plan, System } from '../../sim/index.ts';
@@ -125,11 +126,12 @@ export function completeDraft(
 ): Recording {
   const { exercise } = createLesson(given, '');
   const updated = withRunErrors({ seed: plan.seed }, file, () => {
-    const recorded =
-      (exercise && validateExercise(exercise, plan.system)) ?? rerecordAll(given, plan, packageJson.version);
+    const placed = (exercise && validateExercise(exercise, plan.system)) ?? placeStops(given, plan);
+    if ('what' in placed) return placed;
+    const recorded = rerecordAll(placed, plan, packageJson.version);
     if ('what' in recorded || losesRealRun(recorded, given)) return recorded;
     return (
-      findMovedEntry(given, recorded, written) ??
+      findMovedEntry(placed, recorded, written) ??
       validateAnswers(recorded, plan.system) ??
       validateFigures(recorded, plan, readSource) ??
       withFailedExpectations(given, recorded, plan)

@@ -5,8 +5,8 @@ import { ownFolder } from '../../../cli/site/own-folder.ts';
 import { ownRuns } from '../../../cli/site/own-runs.ts';
 import { loadPlayableRecording } from '../../../platform/load/recording.ts';
 import { systems as shipped } from '../../../protocols/registry.ts';
-import { looksLikeDraft } from '../../../sim/recording/read.ts';
 import { isPanel, MAIN_PANELS } from '../../../sim/lesson/panels.ts';
+import { looksLikeDraft } from '../../../sim/recording/read.ts';
 import { PANELS } from '../../../tui/components/panels.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
@@ -175,6 +175,7 @@ test.each([
   ['0.785000s }', [785_000]],
   ['3.000s }', [3_000_000]],
   ['0.785s }, { bookmark: Two, at: 0.785s }', [785_605, 785_605]],
+  ['0.785s }, { bookmark: Untimed }', [785_605, 785_605]],
   [`0.785s }, ${INJECTION}`, [785_000, 785_000]],
 ])('with a step at 785.605 ms, { at: %s leads to %j us', async (rest, times) => {
   writeDraft(FEW + CRASH, `{ bookmark: One, at: ${rest}`);

@@ -1,0 +1,97 @@
+/**
+ * Finds the time of each bookmark of a draft that stands at the ending of a repair, such as
+ * "Recovered after 3.5s". An ending is a step without an event, so only the list of steps knows its time.
+ */
+import { formatDuration, type Plan } from '../../sim/index.ts';
+import { listBranches } from '../../sim/recording/lecture.ts';
+import { BY_TIME, findSlackUs, recordAgain } from '../../sim/recording/recorder.ts';
+import { type Bookmark, parseRecovery, type RecordedEntry, type Recording } from '../../sim/recording/recording.ts';
+import type { RecordingProblem } from '../../sim/recording/source-location.ts';
+import { explainNoBranches } from '../playback/branch-actions.ts';
+import { Player } from '../playback/player.ts';
+import { MAX_SCOUTED_NODES } from '../steps/scout.ts';
+import type { PlaybackStep } from '../steps/step.ts';
+import { StepList } from '../steps/step-list.ts';
+import { readCues } from './parts.ts';
+
+/** The draft with exact times for these bookmarks, in all its branches. */
+export function placeStops(draft: Recording, plan: Plan): Recording | RecordingProblem {
+  const { lecture } = draft;
+  const main = lecture?.earlier.length ?? 0;
+  const placed: (readonly RecordedEntry[])[] = [];
+  for (const [index, branch] of listBranches(draft, plan).entries()) {
+    const moments = placeInBranch(branch.recording, branch.plan);
+    const above = index < main ? ['lecture', 'earlier', index] : ['lecture', 'later', index - main - 1];
+    if ('what' in moments) return { ...moments, path: [...(branch.isMain ? [] : above), ...moments.path] };
+    placed.push(moments);
+  }
+  if (lecture === undefined) return { ...draft, moments: placed[main] };
+  const earlier = lecture.earlier.map((each, index) => ({ ...each, moments: placed[index] }));
+  const later = lecture.later.map((each, index) => ({ ...each, moments: placed[main + 1 + index] }));
+  return { ...draft, moments: placed[main], lecture: { ...lecture, earlier, later } };
+}
+
+function placeInBranch(branch: Recording, plan: Plan): readonly RecordedEntry[] | RecordingProblem {
+  const moments = [...branch.moments];
+  // The run with the injections so far. Undefined until a bookmark needs it.
+  let run: NarratedRun | null | undefined;
+  for (const [index, entry] of moments.entries()) {
+    if (entry.kind === 'injection') run = undefined;
+    if (entry.kind === 'injection' || (entry.at === undefined && !entry.slackUs)) continue;
+    run ??= narrate({ ...branch, moments: moments.slice(0, index) }, plan);
+    const afterUs = parseRecovery(entry.at);
+    const us = afterUs === null ? findEndingUs(run, entry, findSlackUs(moments, index)) : findRecoveryUs(run, afterUs);
+    if (typeof us === 'string') return { path: ['moments', index, 'at'], what: us };
+    if (us !== null) moments[index] = { ...entry, event: BY_TIME, us, slackUs: 0 };
+  }
+  return moments;
+}
+
+interface NarratedRun {
+  readonly player: Player;
+  readonly list: StepList;
+}
+
+/** Null for a run that has no steps in the dashboard either. */
+function narrate(past: Recording, plan: Plan): NarratedRun | null {
+  if (explainNoBranches(plan) !== null) return null;
+  const player = new Player(plan);
+  if (player.simulation.world.size > MAX_SCOUTED_NODES) return null;
+  if (past.moments.some(({ kind }) => kind === 'injection')) {
+    // Only their positions matter here. Wrong names are reported later.
+    const moments = past.moments.map((each) =>
+      each.kind === 'bookmark' ? { ...each, look: null, choices: null } : each,
+    );
+    const ended = { ...past.ended, event: BY_TIME, us: 0, how: 'stopped' } as const;
+    player.addRecording('draft', readCues(recordAgain({ ...past, moments, ended }, plan, '', 0), plan).injections);
+  }
+  return { player, list: new StepList(player, () => null, true) };
+}
+
+/** The time of the ending that the dashboard shows while its clock has the bookmark's millisecond; null for another step. */
+function findEndingUs(run: NarratedRun | null, { us }: Bookmark, slackUs: number): number | null {
+  if (run === null) return null;
+  run.player.goToTime(us + slackUs);
+  run.player.finishSeek();
+  const step = run.list.findLast(() => true);
+  return step?.kind === 'ending' && step.timeUs >= us ? step.timeUs : null;
+}
+
+/** The time of the first recovery after that time, or why there is none. */
+function findRecoveryUs(run: NarratedRun | null, afterUs: number): number | string {
+  if (run === null)
+    return `expected a time: a recovery is known only in a simulated run of at most ${MAX_SCOUTED_NODES} nodes`;
+  const { player, list } = run;
+  // From the beginning of the run, the list misses no fault.
+  player.goToEvent(player.firstEvent);
+  player.finishSeek();
+  const isRecovery = (step: PlaybackStep) => 'repair' in step && step.ending?.kind === 'recovered';
+  const step = list.findNext(
+    (each) => isRecovery(each) && each.timeUs > afterUs,
+    player.limitUs,
+    () => false,
+  );
+  if (step !== null && step !== 'busy') return step.timeUs;
+  const [from, to] = [afterUs, player.limitUs].map(formatDuration);
+  return `no step from ${from} to the end at ${to} says "Recovered": make the run longer, or give a time`;
+}
