@@ -7,8 +7,8 @@ import { isAlias, isMap, isScalar, isSeq, type Pair, type YAMLError, type YAMLMa
 import type { Problems } from '../errors/problem.ts';
 import { isTooLong } from '../language/bounds.ts';
 import { createLocator, parseYaml, TWICE } from './document.ts';
-import { findBrokenProse, NEEDS_QUOTES } from './prose.ts';
 import { MAX_DEPTH, MAX_YAML_NODES, TOO_DEEP } from './limits.ts';
+import { findBrokenProse, NEEDS_QUOTES } from './prose.ts';
 import {
   listTree,
   type MapEntry,
