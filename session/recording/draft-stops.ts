@@ -3,7 +3,7 @@
  * "Recovered after 3.5s". An ending is a step without an event, so only the list of steps knows its time.
  */
 import { formatDuration, type Plan } from '../../sim/index.ts';
-import { listBranches } from '../../sim/recording/lecture.ts';
+import { isLecture, listBranches } from '../../sim/recording/lecture.ts';
 import { BY_TIME, findSlackUs, recordAgain } from '../../sim/recording/recorder.ts';
 import { type Bookmark, parseRecovery, type RecordedEntry, type Recording } from '../../sim/recording/recording.ts';
 import type { RecordingProblem } from '../../sim/recording/source-location.ts';
@@ -20,7 +20,7 @@ export function placeStops(draft: Recording, plan: Plan): Recording | RecordingP
   const main = lecture?.earlier.length ?? 0;
   const placed: (readonly RecordedEntry[])[] = [];
   for (const [index, branch] of listBranches(draft, plan).entries()) {
-    const moments = placeInBranch(branch.recording, branch.plan);
+    const moments = placeInBranch(branch.recording, branch.plan, isLecture(draft));
     const above = index < main ? ['lecture', 'earlier', index] : ['lecture', 'later', index - main - 1];
     if ('what' in moments) return { ...moments, path: [...(branch.isMain ? [] : above), ...moments.path] };
     placed.push(moments);
@@ -31,14 +31,19 @@ export function placeStops(draft: Recording, plan: Plan): Recording | RecordingP
   return { ...draft, moments: placed[main], lecture: { ...lecture, earlier, later } };
 }
 
-function placeInBranch(branch: Recording, plan: Plan): readonly RecordedEntry[] | RecordingProblem {
+/** @param showsSteps false for a lesson, in which a time from the clock needs no ending. */
+function placeInBranch(
+  branch: Recording,
+  plan: Plan,
+  showsSteps: boolean,
+): readonly RecordedEntry[] | RecordingProblem {
   const moments = [...branch.moments];
   // The run with the injections so far. Undefined until a bookmark needs it.
   let run: NarratedRun | null | undefined;
   for (const [index, entry] of moments.entries()) {
     if (entry.kind === 'injection') run = undefined;
-    if (entry.kind === 'injection' || (entry.at === undefined && !entry.slackUs)) continue;
-    run ??= narrate({ ...branch, moments: moments.slice(0, index) }, plan);
+    if (entry.kind === 'injection' || (entry.at === undefined && !(showsSteps && entry.slackUs))) continue;
+    if (run === undefined) run = narrate({ ...branch, moments: moments.slice(0, index) }, plan);
     const afterUs = parseRecovery(entry.at);
     const us = afterUs === null ? findEndingUs(run, entry, findSlackUs(moments, index)) : findRecoveryUs(run, afterUs);
     if (typeof us === 'string') return { path: ['moments', index, 'at'], what: us };

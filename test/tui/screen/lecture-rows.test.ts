@@ -6,6 +6,7 @@ import { bookmarksOf, type Recording } from '../../../sim/recording/recording.ts
 import { recordingText } from '../../../sim/recording/write.ts';
 import { pastedKeys } from '../../../tui/keys/names.ts';
 import { loadText } from '../../support/load-text.ts';
+import { runs } from '../../support/long.ts';
 import { fc, test } from '../../support/property.ts';
 import { systems } from '../../support/systems/greeters.ts';
 import { diskWith, playing } from '../../support/ui/memory-disk.ts';
@@ -53,7 +54,7 @@ function quote(title: string, note: string): Recording {
   return readRecording(new TextEncoder().encode(recordingText(recording)), 'a');
 }
 
-test.prop([text, text, fc.constantFrom(type, quote)], { numRuns: 40 })(
+test.prop([text, text, fc.constantFrom(type, quote)], { numRuns: runs(90) })(
   'a note that is typed, or quoted in a draft, is saved and shown as written, apart from its markup',
   ([words], [note, shown], save) => {
     // A bar in the title would begin the note.

@@ -6,6 +6,7 @@ import { parse } from 'yaml';
 import { RecordingError, readRecording } from '../../../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
 import { findChangedTexts } from '../../../../sim/scenario/syntax/prose.ts';
+import { isLong } from '../../../support/long.ts';
 import { systems } from '../../../support/systems/greeters.ts';
 
 /** The map that results if the author follows the advice. */
@@ -69,7 +70,7 @@ describe('a warning', () => {
     expect(warn(text)).toBe('');
   });
 
-  test('is given for no shipped file and no file of an earlier release', () => {
+  test.runIf(isLong)('is given for no shipped file and no file of an earlier release', () => {
     const files = ['scenarios', 'docs', 'cli', 'bench', 'test/compatibility/old'].flatMap((folder) =>
       readdirSync(folder, { recursive: true }).map((name) => join(folder, String(name))),
     );
