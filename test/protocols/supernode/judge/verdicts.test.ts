@@ -153,3 +153,20 @@ test('a node that restarts with the earlier content of a file violates `files su
     { at: 3s, addResource: { node: zoe, resource: a, content: new } }, { at: 4s, crash: { nodes: zoe, restart: after 1s } }`;
   expect(moment(6 * SECOND, script).judged.lostWrite?.message).toBe('zoe restarted with other contents of a');
 });
+
+describe('a verdict names a file as the client does, also if the catalogue lacks it', () => {
+  const ADD = '{ at: 1s, addResource: { node: ana, resource: rare } }';
+  const REMOVE = '{ at: 2s, removeResource: { node: ana, resource: rare } }';
+  const many = { kind: 'findMany', files: [sought('rare')] } as const;
+  const none = { kind: 'foundMany', findings: [{ id: idFor('rare'), location: null }] } as const;
+
+  test.each([
+    [ADD, find('rare'), { kind: 'notFound' }, /^rare was not found/],
+    [ADD, many, none, /^rare was not found/],
+    ['{ at: 0s, crash: supernode-1 }', { ...find('c'), name: 'rare' }, { kind: 'notFound' }, /^rare was not found: /],
+    [ADD, find('rare'), found('eva', 'b'), /never had rare$/],
+    [`${ADD}, ${REMOVE}`, find('rare'), found('ana', 'rare'), /no longer serves rare$/],
+  ])('after %s', (script, operation, outcome, why) => {
+    expect(moment(3 * SECOND, script).rate(EVA, operation, outcome).why).toMatch(why);
+  });
+});
