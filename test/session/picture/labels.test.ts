@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { arrangeScene } from '../../../session/picture/arrange.ts';
 import { crossesLine } from '../../../session/picture/collisions.ts';
+import { plainText } from '../../../session/picture/legend.ts';
 import { distance } from '../../../session/picture/scene-layout.ts';
 import { arrowWith, markWith, sceneWith } from '../fixtures.ts';
 
@@ -48,3 +49,20 @@ it.each([
   const { texts } = arrangeScene(one, { width: 60, height: 50, isTerminal: false, widthOf: ({ length }) => length });
   expect(texts).toHaveLength(count);
 });
+
+it.each([16, 22, 28, 34, 46, 60])(
+  'in the web UI, a picture of height %i names or counts each file of a peer',
+  (height) => {
+    const files = ['a.txt', 'b.txt', 'c.txt', 'd.txt', 'e.txt'];
+    const peer = markWith({ process: 0, at: 0, weight: 3, note: 'orphan', lines: files.map((file) => [file]) });
+    const others = [1, 2, 3].map((process) => markWith({ process, at: process / 4 }));
+    const { texts } = arrangeScene(sceneWith({ form: 'circle', marks: [peer, ...others] }), {
+      width: 70,
+      height,
+      isTerminal: false,
+      widthOf: ({ length }) => length,
+    });
+    const text = texts.map(({ words }) => plainText(words)).join(' ');
+    expect(files.filter((file) => text.includes(file)).length + Number(/\+(\d)/.exec(text)?.[1] ?? 0)).toBe(5);
+  },
+);

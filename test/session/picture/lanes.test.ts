@@ -44,3 +44,13 @@ it('8 lanes with 200 members show numbers and counts, and name only the members 
   expect(nodes.flatMap(({ node }) => node.symbol ?? []).join('')).toBe('12345678');
   expect(nodes).toHaveLength(208);
 });
+
+it.each([40, 52, 64])('a lane of height %i in the web UI counts the files of its index that have no room', (height) => {
+  const lines = times(30, (file) => [`file-${file}`, ' node-14', ' node-23']);
+  const marks = times(5, (at) => markWith({ process: at, at, shape: 'square', lines: at === 0 ? lines : [] }));
+  const viewport = { width: 80, height, isTerminal: false, widthOf: ({ length }) => length };
+  const text = arrangeScene(sceneWith({ form: 'lanes', marks }), viewport)
+    .texts.map(({ words }) => plainText(words))
+    .join();
+  expect((text.match(/file-/g)?.length ?? 0) + Number(/\+(\d+)/.exec(text)?.[1])).toBe(30);
+});
