@@ -114,6 +114,8 @@ export interface JudgeState extends Readonly<typeof EMPTY_JUDGE_STATE> {
   readonly stalls?: readonly Stall[];
   /** @internal For the picture: the primary has changed at least once. */
   readonly hasNewPrimary?: true;
+  /** @internal For the picture: by area, the service that has last lost it. */
+  readonly formerServices?: Readonly<Record<string, string>>;
 }
 
 export const EMPTY_JUDGE_STATE = {

@@ -66,6 +66,22 @@ export function describeAreas(cluster: NewsView, judged: JudgeState, primary: Pr
   return [[`✓ areas served without ${shorten(out.map(({ name }) => name))}`, 'right']];
 }
 
+/** The areas whose service cannot serve are wrong. Those that have moved away from a service that is still out are right. */
+export function rateAreas({ commissions }: NewsView, judged: JudgeState, primary: Primary, world: NewsWorld) {
+  const out = new Set(commissions.flatMap(({ name, isOffered }) => (isOffered ? [] : name)));
+  const tones = new Map<string, 'right' | 'wrong'>();
+  for (const service of commissions) {
+    const isServing = canServe(service, primary, world);
+    for (const area of service.areas) {
+      if (!isServing) tones.set(area, 'wrong');
+      else if (out.has(judged.formerServices?.[area] ?? '')) tones.set(area, 'right');
+    }
+  }
+  return tones;
+}
+
+export type AreaTones = ReturnType<typeof rateAreas>;
+
 /** A fault of the primary has a sentence of its own, and is not held against each service. */
 function canServe({ address: gateway, replicas }: ServiceView, primary: Primary, world: NewsWorld): boolean {
   return replicas.some(

@@ -1,10 +1,11 @@
 /**
  * Where the boxes stand: tiers from left to right, or from the top down if the picture is narrow.
- * The areas depend on the size and the number of servers, and never on what a box contains.
+ * The areas depend on the size and the number of servers. What a box contains can only make it lower.
  */
 import type { Size } from '../../screen/surface.ts';
 import { widthOf } from '../../screen/width.ts';
 import type { Area } from './board.ts';
+import { measureBox } from './box.ts';
 import { type Item, limitItems, type Model } from './model.ts';
 
 export interface Placed {
@@ -15,6 +16,8 @@ export interface Placed {
 const [MIN_COLUMNS, FULL_COLUMNS, MAX_COLUMNS] = [12, 19, 34];
 /** Between two tiers side by side, for an arrow with its label. */
 const [MIN_GAP, USUAL_GAP, MAX_GAP] = [7, 10, 26];
+/** A box may always have so many empty rows, so that its height does not change with each new row. */
+const MAX_EMPTY_ROWS = 2;
 
 const hasBoxes = (tier: readonly Item[]) => tier.some(({ isBox }) => isBox);
 const clamp = (value: number, low: number, high: number) => Math.max(low, Math.min(high, Math.floor(value)));
@@ -32,6 +35,18 @@ export function placeTiers(model: Model, size: Size, hasClients: boolean): reado
   const fits = ({ item, area }: Placed) =>
     area.columns >= 4 && area.rows >= (item.isBox ? 2 : 1) && area.y + area.rows <= size.rows;
   return placed.map((tier) => tier.filter(fits));
+}
+
+/** Boxes in a row are as high as the fullest one needs, unless that leaves one of them mostly empty. */
+export function shrinkBoxes(tier: readonly Placed[]): readonly Placed[] {
+  const needs = tier.map(({ item, area }) => Math.min(area.rows, item.isBox ? measureBox(item, area.columns) : 0));
+  return tier.map(({ item, area }, index) => {
+    if (!item.isBox) return { item, area };
+    const fullest = Math.max(...needs.filter((_, other) => tier[other].area.y === area.y));
+    const common = area.rows - fullest > MAX_EMPTY_ROWS ? fullest : area.rows;
+    const isMostlyEmpty = common - needs[index] > Math.max(MAX_EMPTY_ROWS, needs[index] - 2);
+    return { item, area: { ...area, rows: isMostlyEmpty ? needs[index] : common } };
+  });
 }
 
 /** One row of boxes, with room for arrows above it and for clients below. */
