@@ -22,6 +22,8 @@ export type SessionAction =
   | { readonly kind: 'halt' }
   // View
   | { readonly kind: 'select'; readonly peer: Address | null }
+  /** Switches between the calm screen and the detailed one. */
+  | { readonly kind: 'showDetails'; readonly isDetailed: boolean }
   /** Follows the next operation. */
   | { readonly kind: 'follow' }
   /** Goes to the end of an operation, and keeps following it. Null releases it, or else the user's own. */

@@ -29,6 +29,8 @@ export interface SessionContext {
   readonly texts: Texts;
   /** The selected process. */
   selected: Address | null;
+  /** Whether the user looks at the detailed screen, which tells no stories. */
+  isDetailed: boolean;
   /** The bookmarks of all timelines. */
   bookmarks: readonly PlacedBookmark[];
 }

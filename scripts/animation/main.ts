@@ -1,6 +1,6 @@
 /**
- * `npm run animation`: films two demonstrations as animated SVGs. Each begins on its last frame, which
- * has the result, and then plays from the start.
+ * `npm run animation`: films two demonstrations and the story of a crash as animated SVGs. Each begins
+ * on its last frame, which has the result, and then plays from the start.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { systems } from '../../protocols/registry.ts';
@@ -17,13 +17,19 @@ const RESULT_MS = 3000;
 
 writeAnimation('docs/pictures/dashboard.svg', film('scenarios/demo/chord.yaml'));
 writeAnimation('docs/pictures/indexes.svg', film('scenarios/demo/superpeer.yaml'));
+writeAnimation('docs/pictures/story.svg', film('scenarios/start/chord.yaml', 19_000_000, 33_000_000));
 
-function film(file: string): readonly TimedFrame[] {
+function film(file: string, fromUs = 0, untilUs = Infinity): readonly TimedFrame[] {
   const clock = new CastClock();
   const dashboard = open(file, clock);
   const { session } = dashboard;
   const frames: TimedFrame[] = [];
-  while (session.driver.isBusy) {
+  if (fromUs > 0) {
+    session.driver.seekTime(fromUs);
+    settle(session);
+    session.act({ kind: 'play' });
+  }
+  while (session.driver.isBusy && session.player.simulation.nowUs < untilUs) {
     frames.push({ rows: renderFrame(dashboard), ms: FRAME_MS });
     clock.ms += FRAME_MS;
     session.driver.elapse(FRAME_MS, () => false);

@@ -8,17 +8,21 @@ import type { StateChange } from '../../sim/contract/describe.ts';
 import { type Address, allProcesses, type Kinded, type Scene, type Simulation, type World } from '../../sim/index.ts';
 import { isRecovery } from '../../sim/scenario/label.ts';
 import { plainText } from '../picture/legend.ts';
-import { type FaultLabels, nameFault } from '../playback/event-markers.ts';
+import type { FaultLabels } from '../playback/event-markers.ts';
 import type { LogEntry } from '../playback/log-entry.ts';
+import { describeFaults } from '../story/fault-text.ts';
 import { treeLines } from '../view/state-tree.ts';
 import { Texts } from '../view/texts.ts';
 import type { Cause, Change } from './step.ts';
 
-export function describeCause(fault: FaultLabels, timeUs: number): Cause {
-  const { detail } = fault;
-  const isFault = detail === undefined || !(isRecovery(detail) || detail.kind === 'leave' || detail.kind === 'scale');
-  return { text: nameFault(fault), timeUs, isFault, isChurn: isChurn(fault) };
+export function describeCause(fault: FaultLabels, world: World): Cause {
+  const text = describeFaults([fault], (address) => world.process(address).name);
+  return { text, timeUs: world.nowUs, isFault: !isHarmless(fault), isChurn: isChurn(fault) };
 }
+
+/** Whether the action ends a fault, or changes the membership in an orderly way. */
+export const isHarmless = ({ detail }: FaultLabels) =>
+  detail !== undefined && (isRecovery(detail) || detail.kind === 'leave' || detail.kind === 'scale');
 
 export const isChurn = ({ detail }: FaultLabels) => detail?.shortLabel !== undefined;
 

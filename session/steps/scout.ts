@@ -81,7 +81,7 @@ export class Scout {
       isInjected: moment.injections > position.injections,
       entries,
       begun: facts.flatMap((fact) => (fact.what === 'began' ? fact.record : [])),
-      cause: fault ? describeCause({ ...fault, ...nameTargets(fault, simulation.world) }, moment.timeUs) : null,
+      cause: fault ? describeCause({ ...fault, ...nameTargets(fault, simulation.world) }, simulation.world) : null,
       change,
     };
   }

@@ -12,6 +12,8 @@ export interface ActionDetail {
   readonly target?: string;
   /** @internal The addresses that it hit, if it drew them or named only their hosts. */
   readonly victims?: readonly number[];
+  /** @internal All addresses that it hit, however it selected them. */
+  readonly hit?: readonly number[];
   /** For a fault that has fired at a message: the kind of that message. */
   readonly messageKind?: string;
   /** For churn: the label without its prefix. */

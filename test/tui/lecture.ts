@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { initialSpeed } from '../../session/playback/speed.ts';
 import { Replay } from '../../sim/recording/replay.ts';
+import { arrangePanels } from '../../tui/screen/layout.ts';
 import { loadText } from '../support/load-text.ts';
 import { diskWith, playing } from '../support/ui/memory-disk.ts';
 import { openScenario, SMALL } from '../support/ui/open-scenario.ts';
@@ -38,7 +39,15 @@ export function openTour(name: string, overrides: readonly string[] = [], change
   const { session, clock } = tour;
   return {
     ...tour,
-    headline: () => tour.screen().split('\n')[1],
+    headline() {
+      const { ui } = tour.dashboard;
+      const { headerRows } = arrangePanels(ui.size, ui, tour.view());
+      const rows = tour
+        .screen()
+        .split('\n')
+        .slice(Math.min(2, headerRows - 1), headerRows);
+      return rows.join('').trimEnd();
+    },
     /** Presses keys, and waits until the run stands still. @returns the real time in seconds. */
     play(...keys: readonly string[]) {
       tour.press(...keys);

@@ -1,17 +1,25 @@
 import type { ViewModel } from '../../session/view/view-model.ts';
+import { sumOf } from '../../sim/base/collections.ts';
 import type { Ui } from '../../tui/model/ui.ts';
 import { arrangePanels } from '../../tui/screen/layout.ts';
+import type { Column } from '../../tui/screen/lists.ts';
 
 /** The rows of each panel on the screen, with its heading apart. */
 export function splitPanels(screen: readonly string[], ui: Ui, view: ViewModel) {
-  const { headerRows, columns } = arrangePanels(ui.size, ui, view);
+  const { headerRows, columns, bottom = [] } = arrangePanels(ui.size, ui, view);
+  const below = headerRows + sumOf(columns[0].panels, ({ rows }) => rows);
+  return [...splitColumns(screen, columns, headerRows), ...splitColumns(screen, bottom, below)];
+}
+
+function splitColumns(screen: readonly string[], columns: readonly Column[], firstRow: number) {
   return columns.flatMap(({ width, panels }, index) => {
     const left = index === 0 ? 0 : columns[0].width + 1;
-    let top = headerRows;
-    return panels.map(({ name, rows, sceneRows }) => {
+    let top = firstRow;
+    return panels.map(({ name, rows, sceneRows, hasHeading }) => {
       top += rows;
-      const [heading, ...lines] = screen.slice(top - rows, top).map((row) => row.slice(left, left + width));
-      return { name, heading, lines, size: { columns: width, rows: rows - 1, sceneRows } };
+      const own = screen.slice(top - rows, top).map((row) => row.slice(left, left + width));
+      const [heading, ...lines] = hasHeading === false ? ['', ...own] : own;
+      return { name, heading, lines, size: { columns: width, rows: lines.length, sceneRows, hasHeading } };
     });
   });
 }

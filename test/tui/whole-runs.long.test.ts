@@ -51,7 +51,8 @@ const readNumber = (text: string, pattern: RegExp) => Number(pattern.exec(text)?
 /** The whole sentences that a panel can show, and the pattern that begins one on the screen. */
 function listSentences(name: string, view: ViewModel): readonly [readonly string[], RegExp] | null {
   if (name === 'about') return [view.about.parts.map((part) => part.join(': ')), /\n (?=Shows:|Look at:|Expect:)/];
-  if (name === 'events') return [listEventRows(view).map((row) => highlightText(row, view)), /\n +[\d:.]+ \S /];
+  if (name === 'events' || name === 'story')
+    return [listEventRows(view).map((row) => highlightText(row, view)), /\n +[\d:.]+ \S /];
   if (name !== 'requests') return null;
   const causes = listUnserved(view.statistics).map(({ count, what, cause }) => `${count} ${what} unserved: ${cause}`);
   const reasons = view.answers.flatMap(({ judgement }) =>

@@ -19,7 +19,7 @@ test.skipIf(executablePath === undefined)(
     const crash = async (name: string) => {
       await page.locator(`#picture [aria-label^=${name}] .hit`).click({ force: true });
       await click(new RegExp(`^crash ${name}`, 'i'));
-      await page.getByText(`Fault: crash ${name}`).first().waitFor();
+      await page.getByText(`Fault: ${name} crashed`).first().waitFor();
     };
     const predict = async (note: string, question: string) => {
       await page.keyboard.press('b');

@@ -108,7 +108,7 @@ describe.skipIf(executablePath === undefined)('a run in the browser', () => {
     await page.getByRole('slider').press('ArrowLeft');
     await soon(async () => expect(await eventOf(page)).toBe(event));
     await button(/heal/).click();
-    await page.locator('.step-list h2', { hasText: 'after heal' }).waitFor();
+    await page.locator('.step-list h2', { hasText: 'after the network healed' }).waitFor();
     await page.close();
   });
 

@@ -3,7 +3,7 @@ import { showsOtherRun } from '../../session/lesson/figure.ts';
 import type { ExpectationStatus } from '../../session/view/expectations.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { keyLabel } from '../keys/bindings.ts';
-import { scrollOf } from '../model/ui.ts';
+import { isCalm, scrollOf } from '../model/ui.ts';
 import { fitGroups, spansWidth } from '../screen/spans.ts';
 import { BAD, FAINT, GOOD, MUTED, PLAIN, type Span, STRONG, WARN } from '../screen/style.ts';
 import { wrap } from '../screen/width.ts';
@@ -38,13 +38,12 @@ export function ExpectationsSummary({ ui, view, size }: PanelProps) {
   const isViolated = worst?.rating === 'wrong' || worst?.rating === 'shown';
   // Otherwise a green count beside a red result would look like a contradiction.
   const isTolerated = view.wrongResults.length > 0 && !view.finished && ui.lesson === null;
-  const remark = isViolated ? worst.own[0].text : isTolerated ? 'despite wrong results' : '';
+  const remark = isViolated ? worst.own[0].text : isTolerated ? 'wrong results are allowed' : '';
   const name: Span[] = remark === '' ? [] : [[`(${remark})`, MUTED]];
   const isInLesson = ui.lesson !== null;
+  const seed = isCalm(ui, view) ? '' : `seed ${view.about.seed}  `;
   const right: Span[] =
-    isInLesson || view.isDemonstration
-      ? []
-      : [[`seed ${view.about.seed}  event #${formatNumber(view.events)} `, FAINT]];
+    isInLesson || view.isDemonstration ? [] : [[`${seed}event #${formatNumber(view.events)} `, FAINT]];
   if (counts.length === 0)
     return (
       <SplitRow

@@ -1,8 +1,9 @@
 /** Breaks a line of a lesson into rows, with the styles of its markup. */
 import { parseMarkup, type Segment, segmentText } from '../../sim/lesson/markup.ts';
 import type { LessonLine } from '../../sim/lesson/text-lines.ts';
+import { wrapSpans } from '../screen/spans.ts';
 import { ACCENT, BAD, bold, GOOD, INFO, MUTED, PLAIN, type Span, type Style, WARN } from '../screen/style.ts';
-import { printable, widthOf, wrap } from '../screen/width.ts';
+import { printable, widthOf } from '../screen/width.ts';
 
 const STYLES: Readonly<Record<LessonLine['tone'], Style>> = {
   plain: PLAIN,
@@ -35,25 +36,4 @@ export function wrapLessonLine(line: LessonLine, columns: number): readonly (rea
 function styleOf({ kind }: Segment, around: Style): Style {
   if (kind === 'plain') return around;
   return kind === 'code' ? INFO : kind === 'link' ? ACCENT : bold(around);
-}
-
-/** Wraps the plain text, and then cuts the spans where its rows begin and end. */
-function wrapSpans(spans: readonly Span[], columns: number): readonly (readonly Span[])[] {
-  const whole = spans.map(([text]) => text).join('');
-  let end = 0;
-  return wrap(whole, columns).map((row) => {
-    const start = whole.indexOf(row, end);
-    if (start < 0) return [[row, spans[0][1]]];
-    end = start + row.length;
-    return sliceSpans(spans, start, end);
-  });
-}
-
-function sliceSpans(spans: readonly Span[], start: number, end: number): readonly Span[] {
-  let offset = 0;
-  return spans.map(([text, style]) => {
-    const part = text.slice(Math.max(0, start - offset), Math.max(0, end - offset));
-    offset += text.length;
-    return [part, style];
-  });
 }

@@ -9,6 +9,8 @@ export const TONES = [
   'faint',
   /** What is selected or followed, and the keys. */
   'accent',
+  /** A request in the background of a story. */
+  'dimmed',
   'good',
   'warn',
   'bad',
@@ -47,6 +49,7 @@ export const STRONG = bold(PLAIN);
 export const MUTED = style('muted');
 export const FAINT = style('faint');
 export const ACCENT = style('accent');
+export const DIMMED = style('dimmed');
 export const GOOD = style('good');
 export const WARN = style('warn');
 export const BAD = style('bad');

@@ -92,6 +92,11 @@ export class Surface {
     return this.contains(x, y) ? this.styles[y * this.columns + x] : PLAIN;
   }
 
+  /** Gives all cells of that tone another style. */
+  restyle(tone: Style['tone'], style: Style): void {
+    for (const [index, old] of this.styles.entries()) if (old.tone === tone) this.styles[index] = style;
+  }
+
   /** Copies another surface onto this one, with its top left corner at that cell. */
   blit(other: Surface, x: number, y: number): void {
     for (let row = 0; row < other.rows; row++) this.copyRow(other, row, other.columns, x, y + row);

@@ -11,12 +11,13 @@ import { ENGLISH, language, t, tRun } from './t.ts';
 
 export function translateState(page: PageState): PageState {
   if (language() === ENGLISH) return page;
-  const { about, scene, sentence, held, notice } = page;
+  const { about, scene, sentence, story, held, notice } = page;
   return {
     ...page,
     about: { ...about, title: t(about.title) },
     scene: translateScene(scene),
     sentence: tRun(sentence),
+    story: story && { ...story, sentences: story.sentences.map(translateRichText) },
     held: held && tRun(held),
     notice: notice && { ...notice, text: tRun(notice.text) },
   };

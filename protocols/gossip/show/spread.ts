@@ -19,7 +19,7 @@ import { makeCell } from './view.ts';
 const STYLES = {
   origin: { word: 'origin', highlight: 'followed', shape: 'square' },
   informed: { word: 'has the update', highlight: 'followed' },
-  last: { word: 'got it last', highlight: 'right', shape: 'hub' },
+  last: { word: 'got it last', highlight: 'followed', shape: 'hub' },
   lacking: { word: 'lacks it', highlight: 'quiet', isHollow: true },
   suspects: { word: 'suspects the origin', highlight: 'sought', symbol: '?' },
   overdue: { word: 'should have expired', highlight: 'wrong', symbol: '!' },

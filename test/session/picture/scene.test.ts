@@ -58,7 +58,7 @@ describe('marks', () => {
         state: 'stopped',
         word: 'crashed',
         status: 'crashed',
-        tone: 'quiet',
+        tone: 'wrong',
         queue: 0,
       },
       {
@@ -69,7 +69,7 @@ describe('marks', () => {
         state: 'paused',
         word: 'paused',
         status: 'paused',
-        tone: 'sought',
+        tone: 'wrong',
       },
       { ...usual, process: 4, at: 0.8, label: 'greeter-4', state: 'gone', word: 'has left', tone: 'quiet', queue: 0 },
     ]);
@@ -79,13 +79,13 @@ describe('marks', () => {
     [
       'stopped long ago',
       { recentUs: 1_000_000 },
-      ['0 up 0 plain', '1 up 0 plain', '2 stopped 1 quiet', '3 paused 1 sought'],
+      ['0 up 0 plain', '1 up 0 plain', '2 stopped 1 wrong', '3 paused 1 wrong'],
     ],
-    ['selected', { selected: 2 }, ['0 up 0 plain', '1 up 0 plain', '2 stopped 3 followed', '3 paused 1 sought']],
+    ['selected', { selected: 2 }, ['0 up 0 plain', '1 up 0 plain', '2 stopped 3 followed', '3 paused 1 wrong']],
     [
       'on the way of a request',
       { followed: recordWith({}), trace: [sent(0, 2)] },
-      ['0 up 2 followed', '1 up 0 plain', '2 stopped 2 quiet', '3 paused 1 sought'],
+      ['0 up 2 followed', '1 up 0 plain', '2 stopped 2 wrong', '3 paused 1 wrong'],
     ],
     [
       'beside a held request',

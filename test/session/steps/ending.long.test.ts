@@ -166,19 +166,19 @@ test.each(['supernode', 'superpeer'])(
     run.inject('c', 'max');
     expect(run.step(-1)).toBe(ending);
     run.step(-1);
-    expect([run.step(), run.step()]).toEqual([ending, 'Fault: crash max']);
+    expect([run.step(), run.step()]).toEqual([ending, 'Fault: max crashed']);
   },
 );
 
 test('the heading of the steps names all faults since the last recovery', () => {
   const run = openClass(readDemo('superpeer'));
-  const readFaults = () => plainText(run.state().view.scene.detail).match(/crash \w+/g);
+  const readFaults = () => plainText(run.state().view.scene.detail).match(/\w+ crashed/g);
   run.inject('c', 'south');
   run.inject('c', 'max');
-  expect(readFaults()).toEqual(['crash south', 'crash max']);
+  expect(readFaults()).toEqual(['south crashed', 'max crashed']);
   run.stepToEnding();
   run.inject('c', 'ida');
-  expect(readFaults()).toEqual(['crash ida']);
+  expect(readFaults()).toEqual(['ida crashed']);
 });
 
 // The times are those of version 0.10.0.

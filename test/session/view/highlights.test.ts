@@ -40,8 +40,8 @@ test('the Events panel lists a reaction above its fault, once, and only after it
     const { view } = goTo(seconds);
     return listEventRows(view).map((row) => highlightText(row, view));
   };
-  const both = [expect.stringMatching(/^greeter-2: is restarted\D*$/), 'crash greeter-2'];
-  expect([9, 2, 4].map(rowsAt)).toEqual([both, ['crash greeter-2'], both]);
+  const both = [expect.stringMatching(/^greeter-2: is restarted\D*$/), 'greeter-2 crashed'];
+  expect([9, 2, 4].map(rowsAt)).toEqual([both, ['greeter-2 crashed'], both]);
 });
 
 test('at a bookmark, the change that follows it at the same event is not listed yet', () => {
@@ -56,5 +56,5 @@ test('at a bookmark, the change that follows it at the same event is not listed 
 test.each(['crash', 'pause', 'crashHost'])('"%s: any 1" names the process that it has drawn', (kind) => {
   const view = viewAt(`${QUIET}faults: { at: 1s, ${kind}: any 1 }`, 2);
   const victim = view.peers.find(({ status }) => status !== 'up');
-  expect(highlightText(listHighlights(view)[0], view)).toContain(`any 1 (${victim.name})`);
+  expect(highlightText(listHighlights(view)[0], view)).toMatch(new RegExp(`^${victim.name} `));
 });

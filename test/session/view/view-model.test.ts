@@ -56,6 +56,8 @@ describe('losses', () => {
   /** Plays at a speed, from a time. No time passes on the clock. */
   function playing(text: string, seconds: number, speed: Speed) {
     const { session, state, goTo } = open(text);
+    // A story would keep its subject in the picture.
+    session.act({ kind: 'showDetails', isDetailed: true });
     goTo(seconds);
     session.act({ kind: 'play', speed });
     return state().view;
@@ -83,6 +85,12 @@ describe('losses', () => {
 
   const LEFT = `${BEATS.replace('1000s', '40s')}faults: [ { at: 1s, leave: greeter-2 } ]`;
 
+  function paused(seconds: number, options = {}) {
+    const { session, goTo } = open(LEFT, options);
+    session.act({ kind: 'showDetails', isDetailed: true });
+    return goTo(seconds).view;
+  }
+
   it.each<[number, Speed | null, boolean]>([
     [3.999, null, true],
     [4, null, false],
@@ -93,7 +101,7 @@ describe('losses', () => {
     [3.999, { kind: 'max' }, true],
     [4, { kind: 'max' }, false],
   ])('a process that left at 1 s has a mark at %d s and the speed %j: %s', (seconds, speed, isShown) => {
-    const { scene } = speed === null ? viewAt(LEFT, seconds) : playing(LEFT, seconds, speed);
+    const { scene } = speed === null ? paused(seconds) : playing(LEFT, seconds, speed);
     expect(scene.marks).toHaveLength(isShown ? 3 : 2);
   });
 
@@ -106,7 +114,7 @@ describe('losses', () => {
   });
 
   it('a paused run shows a process that has left for 3 s whatever its speed, and not at its end', () => {
-    expect(open(LEFT, { speed: time(10) }).goTo(4).view.scene.marks).toHaveLength(2);
+    expect(paused(4, { speed: time(10) }).scene.marks).toHaveLength(2);
     expect(viewAt(`${QUIET}faults: [ { at: 9.999999s, leave: greeter-2 } ]`, 10).scene.marks).toHaveLength(2);
   });
 });
@@ -157,7 +165,7 @@ describe('the sentence', () => {
     expect([0.5, 1.1, 1.5].map((seconds) => viewAt(text, seconds).sentence)).toEqual([
       'Nothing has happened yet.',
       'greeter-1: beat',
-      'crash greeter-2',
+      'greeter-2 crashed just now.',
     ]);
   });
 

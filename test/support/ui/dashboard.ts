@@ -2,7 +2,6 @@
 
 import type { Session } from '../../../session/session.ts';
 import type { Plan } from '../../../sim/index.ts';
-import type { Scenario } from '../../../sim/scenario/load.ts';
 import { Controls, type ControlsOptions } from '../../../tui/controls.ts';
 import { TestClock } from './clock.ts';
 import { screenText } from './frames.ts';
@@ -22,10 +21,10 @@ export interface DashboardHarness {
   screen(): string;
 }
 
-export function openDashboard(
-  plan: Plan,
-  changes: Partial<ControlsOptions> & { readonly scenario?: Scenario } = {},
-): DashboardHarness {
+/** With `isDetailed`, the user has switched to the detailed screen. */
+export type HarnessOptions = Partial<ControlsOptions> & { readonly isDetailed?: boolean };
+
+export function openDashboard(plan: Plan, { isDetailed = false, ...changes }: HarnessOptions = {}): DashboardHarness {
   const clock = new TestClock();
   const written = new Map<string, string>();
   let frames = 0;
@@ -58,6 +57,7 @@ export function openDashboard(
     ...changes,
   });
   const { session } = dashboard;
+  if (isDetailed) session.act({ kind: 'showDetails', isDetailed });
   return {
     dashboard,
     session,

@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs';
-import type { ControlsOptions } from '../../../tui/controls.ts';
 import { drawPicture } from '../../../tui/picture/picture.ts';
 import type { Size } from '../../../tui/screen/surface.ts';
 import { loadText, SYSTEMS } from '../load-text.ts';
 import { systems } from '../sim/why.ts';
-import { type DashboardHarness, keysOf, openDashboard } from './dashboard.ts';
+import { type DashboardHarness, type HarnessOptions, keysOf, openDashboard } from './dashboard.ts';
 import type { LoadedScenario } from './scenarios.ts';
 
 export const SMALL = { columns: 80, rows: 24 };
@@ -20,7 +19,7 @@ function load(source: string): LoadedScenario {
 }
 
 /** A dashboard with colours, and shortcuts to its view. */
-export function openScenario(source: string | LoadedScenario, changes: Partial<ControlsOptions> = {}) {
+export function openScenario(source: string | LoadedScenario, changes: HarnessOptions = {}) {
   const loaded = typeof source === 'string' ? load(source) : source;
   const harness = openDashboard(loaded.plan, { scenario: loaded.scenario, size: MIDDLE, colours: 'dark', ...changes });
   const view = () => harness.session.getSnapshot().view;

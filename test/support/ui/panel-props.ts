@@ -43,6 +43,7 @@ export function viewModelOf(
     recentUs: 3e6,
     followed,
     trace: [],
+    isDetailed: true,
     held: null,
     explained: null,
     listedUpTo: simulation.events,

@@ -20,8 +20,8 @@ function teachAndReplay(bookmark: string, ...keys: readonly string[]) {
 
 test.each([[[]], [['n']], [['3']]])('a bookmark has the live screen after the keys %j, with its note below', (keys) => {
   const [live, replayed] = teachAndReplay('Vote | Hands up | Who notices next?', ...keys);
-  // A title has the marker of the focus, and the first row has the name of the timeline.
-  const toPanels = (rows: readonly string[]) => rows.slice(1, 22).map((row) => row.replace(/^▸| ─.*/g, ' '));
+  // A title has the marker of the focus, and the header has the name of the timeline.
+  const toPanels = (rows: readonly string[]) => rows.slice(2, 22).map((row) => row.replace(/^▸| ─.*/g, ' '));
   expect(toPanels(replayed)).toEqual(toPanels(live));
   expect(replayed.slice(22).join('\n')).toMatch(/Vote +Hands up\n.*Who notices next\?/);
 });

@@ -1,4 +1,4 @@
-/** The first wrong result stays on the screen while the run goes on, until the user acts on it. */
+/** On the detailed screen, the first wrong result stays while the run goes on, until the user acts on it. */
 import { expect, test } from 'vitest';
 import type { ControlsOptions } from '../../../tui/controls.ts';
 import { greetings } from '../../session/open.ts';
@@ -8,7 +8,7 @@ import { at, openScenario, SMALL } from '../../support/ui/open-scenario.ts';
 const SCENARIO = `${greetings(['2s', 0, 2], ['4s', 1, 2], ['6s', 0, 1])}faults: [ { at: 1s, crash: greeter-2 } ]\n`;
 
 function playPastBoth(changes: Partial<ControlsOptions> = {}) {
-  const run = openScenario(SCENARIO, { size: SMALL, playing: true, ...changes });
+  const run = openScenario(SCENARIO, { size: SMALL, playing: true, isDetailed: true, ...changes });
   run.session.driver.redraw();
   run.clock.pass(7000);
   return { ...run, headline: () => run.screen().split('\n')[1] };
@@ -45,18 +45,21 @@ test.each([
 });
 
 test.each([
-  ['greetings correct: { at least: 10% }', /✓ 1 expectation passed +despite 2 failed requests +y +explain the first/],
-  ['greetings correct: { at least: 90% }', /✗ 1 of 1 expectation failed +with 2 failed requests/],
+  [
+    'greetings correct: { at least: 10% }',
+    /✓ 1 expectation passed +It allows the 2 failed requests\. +y +explain the first/,
+  ],
+  ['greetings correct: { at least: 90% }', /✗ 1 of 1 expectation failed +2 requests failed/],
 ])('at the end, with the check %s, the headline has the verdict', (check, verdict) => {
   const { press, screen } = openScenario(`${SCENARIO}expect: [ { ${check} } ]\n`, { size: SMALL });
   press('end');
-  expect(screen().split('\n')[1]).toMatch(verdict);
+  expect(screen().split('\n').slice(2, 4).join(' ')).toMatch(verdict);
 });
 
 test('the events list the fault and both wrong results, the latest first', () => {
   const { press, screen } = playPastBoth();
   press('9');
-  expect(screen()).toMatch(/4\.0s ✗ in vain: greet 2\n +2\.0s ✗ in vain: greet 2\n +1\.0s ▾ crash greeter-2/);
+  expect(screen()).toMatch(/4\.0s ✗ in vain: greet 2\n +2\.0s ✗ in vain: greet 2\n +1\.0s ▾ greeter-2 crashed/);
 });
 
 test.each([
@@ -71,9 +74,9 @@ test.each([
     });
     run.session.driver.redraw();
     run.clock.pass(7000);
-    expect(run.screen().split('\n')[1]).not.toContain('why');
+    expect(run.screen().split('\n').slice(2, 4).join()).not.toContain('why');
     run.press('end');
-    expect(/✗ 1 of 1 expectation failed.*explain why/.test(run.screen())).toBe(hasFailed);
+    expect(/✗ 1 of 1 expectation failed.*explain why/s.test(run.screen())).toBe(hasFailed);
     run.press('y');
     expect(run.screen().includes('Why did "greetings in vain')).toBe(hasFailed);
   },

@@ -1,4 +1,4 @@
-/** A reader of a small screen sees the fault and its repair. `test/protocols/pictures/` checks that the words are true. */
+/** A reader of a small detailed screen sees the fault and its repair. `test/protocols/pictures/` checks that the words are true. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { plainText } from '../../../session/picture/legend.ts';
@@ -10,7 +10,7 @@ import { openScenario, SMALL } from '../../support/ui/open-scenario.ts';
 /** A starter, whose own fault comes at 20 s. */
 function open(system: string, ...overrides: readonly string[]) {
   const text = readFileSync(`scenarios/start/${system}.yaml`, 'utf8');
-  const run = openScenario(loadText(text, { overrides }), { size: SMALL });
+  const run = openScenario(loadText(text, { overrides }), { size: SMALL, isDetailed: true });
   function sceneAt(seconds: number) {
     run.session.act({ kind: 'goTo', timeUs: Math.round(seconds * 1e6) });
     run.clock.passUntil(() => !run.session.player.isSeeking);

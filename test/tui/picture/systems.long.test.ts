@@ -84,7 +84,7 @@ describe('a picture', () => {
   const ring = (more: string) => `system: chord\nduration: 1m\nnodes: 8\nnetwork: { latency: 40ms }\n${more}`;
 
   it('shows who joins, and once more in the legend', () => {
-    const run = openScenario(ring('faults: [ { at: 5s, join: 2 } ]'));
+    const run = openScenario(ring('faults: [ { at: 5s, join: 2 } ]'), { isDetailed: true });
     run.press(...at('5s'));
     expect(
       run
@@ -119,7 +119,7 @@ describe('a picture', () => {
     );
     run.press(...at('5s'));
     run.dashboard.resize({ columns: 80, rows: 24 });
-    const [, reached, picture] = /(\d+) of \d+ peers(.*)Steps/s.exec(run.screen());
+    const [, reached, picture] = /(\d+) of \d+ peers(.*)\n[^\n]+\n Steps/s.exec(run.screen());
     expect(picture.match(/[■●◉]/g)).toHaveLength(Number(reached));
     expect(picture.match(/[■●◉○]/g)).toHaveLength(nodes);
   });

@@ -1,4 +1,4 @@
-/** Which panels a screen has, and which ones `tab` visits. */
+/** Which panels the detailed screen has, and which ones `tab` visits. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ViewModel } from '../../../session/view/view-model.ts';
@@ -18,6 +18,7 @@ const contentOf = (words = 20, parts = {}) =>
     gauges: [],
     chapters: [],
     wrongResults: [{}],
+    isDetailed: true,
     ...parts,
   }) as ViewModel;
 const arrange = (size: Size, wishes: Partial<Ui>, words?: number, parts?: object) =>
@@ -93,7 +94,7 @@ test.each([
   ['gossip', 80, 24],
   ['superpeer', 120, 40],
 ])('an explanation leaves the boxes of %s where they are, at %i × %i', (system, columns, rows) => {
-  const { press, screen } = openScenario(`demo/${system}`, { size: { columns, rows } });
+  const { press, screen } = openScenario(`demo/${system}`, { size: { columns, rows }, isDetailed: true });
   const findCorners = () =>
     screen()
       .split('\n')

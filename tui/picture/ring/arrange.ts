@@ -21,7 +21,7 @@ import type { Address } from '../../../sim/index.ts';
 import type { Ui } from '../../model/ui.ts';
 import { clip, widthOf } from '../../screen/width.ts';
 import { FENCED } from '../glyphs.ts';
-import { chooseMarks, type Mark } from './marks.ts';
+import { chooseMarks, type Mark, type RingScene } from './marks.ts';
 import { assignCells, listCells } from './track.ts';
 
 /** The columns on each side of the ring: the usual minimum, and enough to add identifiers to the names. */
@@ -33,7 +33,7 @@ const MIN_HALF_WIDTH = 14;
 /** A shorter line would be a smudge. The symbols at its ends say the same. */
 const [MIN_LINE, MIN_POINTER] = [4, 9];
 
-export function arrangeRing(scene: ShownScene, viewport: Viewport, nameOf: (process: Address) => string): SceneLayout {
+export function arrangeRing(scene: RingScene, viewport: Viewport, nameOf: (process: Address) => string): SceneLayout {
   const layout = new SceneLayout(viewport);
   const ring = fitRing(viewport);
   layout.ring = ring;

@@ -14,7 +14,7 @@ nodes: ${nodes}
 config: { ${system}s: ${servers}, catalogue: 300 }
 ${rest}`;
 
-const readPicture = (screen: string) => screen.slice(screen.indexOf(' Nodes '), screen.indexOf(' Steps'));
+const readPicture = (screen: string) => screen.slice(screen.search(/ Nodes |╭/), screen.indexOf(' Steps'));
 const listBoxes = (picture: string) => [...picture.matchAll(/╭[─ ✕]*(super\w+-\d+)/g)].map(([, name]) => name);
 
 it.prop(
@@ -28,7 +28,7 @@ it.prop(
 )('a result has its asked server, its client and its holder in the picture, with whole names', (...given) => {
   const [[system, operation], nodes, servers, seed] = given;
   const rest = `seed: ${seed}\nworkload: { ${operation}: { rate: 2/s, from: 2s } }\nfaults: { at: 2s, crash: any 1 }`;
-  const run = openScenario(network(system, nodes, servers, rest));
+  const run = openScenario(network(system, nodes, servers, rest), { isDetailed: true });
   const hasResult = () => run.view().followed?.endUs === run.view().nowUs && run.view().scene.steps.length > 0;
   run.press(...at('2s'));
   do run.press(']');
@@ -79,7 +79,7 @@ it('a wrong result is red, and the banner names its holder as the picture does',
   const run = openScenario('supernode-crossed-answers', { size: SMALL });
   run.press('!');
   const [, holder] = /found at (\S+) +✗ wrong/.exec(run.screen());
-  expect(run.screen().split('\n')[1]).toContain(`→ at ${holder} `);
+  expect(run.screen().split('\n')[2]).toContain(`→ at ${holder} `);
 });
 
 it.each([
@@ -100,6 +100,7 @@ it('an incomplete search is told without a cut in 80 columns', () => {
   const demo = readFileSync('scenarios/demo/superpeer.yaml', 'utf8');
   const run = openScenario(`${demo}faults: { at: 9s, crash: south }\n`.replace('at: 9s, search', 'at: 9.1s, search'), {
     size: SMALL,
+    isDetailed: true,
   });
   run.press('!');
   const rows = run.screen().split('\n');

@@ -85,7 +85,7 @@ it('labels each peer of a step or of a wrong pointer as far as the rows allow, a
   const seen = new Set<string>();
   const pauses = fc.array(fc.integer({ min: 50, max: 1500 }), { minLength: 12, maxLength: 12 });
   const property = fc.property(fc.nat(999), fc.integer({ min: 18, max: 70 }), pauses, (seed, nodes, pausesMs) => {
-    const harness = openScenario(churn(seed, nodes));
+    const harness = openScenario(churn(seed, nodes), { isDetailed: true });
     let nowMs = 0;
     for (const pauseMs of pausesMs) {
       nowMs += pauseMs;

@@ -1,0 +1,47 @@
+/** A fault as a sentence, such as "n3 and n4 crashed". Its label has the syntax of a scenario: `crash any 2`. */
+import { counted } from '../../sim/base/format.ts';
+import type { Address } from '../../sim/index.ts';
+import type { FaultLabels } from '../playback/event-markers.ts';
+
+/** By the kind of the action: for one process, and for several. `{}` stands for their names. */
+const PHRASES: Readonly<Record<string, readonly [one: string, several?: string]>> = {
+  crash: ['{} crashed'],
+  crashHost: ['{} crashed with its host', '{} crashed with their hosts'],
+  restart: ['{} restarted'],
+  restartHost: ['{} restarted with its host', '{} restarted with their hosts'],
+  pause: ['{} was paused', '{} were paused'],
+  resume: ['{} resumed'],
+  isolate: ['{} was isolated', '{} were isolated'],
+  join: ['{} joined'],
+  leave: ['{} left'],
+  skew: ['the clock of {} was skewed', 'the clocks of {} were skewed'],
+  disk: ['the disk of {} became faulty', 'the disks of {} became faulty'],
+  partition: ['the network was partitioned'],
+  degrade: ['the network was degraded'],
+  heal: ['the network healed'],
+};
+
+const MAX_NAMED = 3;
+
+/** False for a fault at a single message, and for a crash that still waits for its moment. */
+export function hasSentence({ detail, subjects = [] }: FaultLabels): boolean {
+  const [phrase] = PHRASES[detail?.kind ?? ''] ?? [];
+  return phrase !== undefined && (subjects.length > 0 || !phrase.includes('{}'));
+}
+
+/** Faults of the same kind share a phrase. One without a sentence keeps its label. */
+export function describeFaults(faults: readonly FaultLabels[], nameOf: (address: Address) => string): string {
+  const kinds = new Set(faults.filter(hasSentence).map(({ detail }) => detail?.kind ?? ''));
+  const phrases = [...kinds].map((kind) => {
+    const subjects = faults.flatMap(({ detail, subjects = [] }) => (detail?.kind === kind ? subjects : []));
+    const [one, several = one] = PHRASES[kind];
+    const who = subjects.length > MAX_NAMED ? counted(subjects.length, 'node') : joinPhrases(subjects.map(nameOf));
+    return (subjects.length === 1 ? one : several).replace('{}', () => who);
+  });
+  return [...phrases, ...faults.flatMap((each) => (hasSentence(each) ? [] : (each.named ?? each.label)))].join(
+    ', and ',
+  );
+}
+
+export const joinPhrases = (phrases: readonly string[]) =>
+  phrases.length < 2 ? phrases.join() : `${phrases.slice(0, -1).join(', ')} and ${phrases.at(-1)}`;

@@ -1,0 +1,102 @@
+/** What a reader of the default screen sees in the five starters: before, during and after their fault at 20 s. */
+import { describe, expect, test } from 'vitest';
+import { formatTitle } from '../../../sim/base/format.ts';
+import { eachNth } from '../../support/long.ts';
+import { at, MIDDLE, openScenario, SMALL } from '../../support/ui/open-scenario.ts';
+
+const SYSTEMS = ['chord', 'gossip', 'news', 'supernode', 'superpeer'];
+const cases = SYSTEMS.flatMap((system) => [SMALL, MIDDLE].map((size) => ({ system, size })));
+
+test.each(eachNth(3, cases))(
+  '$system at $size.columns columns names its run, and cuts no headline',
+  ({ system, size }) => {
+    const { press, screen, view } = openScenario(`start/${system}`, { size });
+    const { about } = view();
+    for (const time of ['15s', '20.5s', '23s']) {
+      press(...at(time));
+      const header = screen().split('\n').slice(0, 4).join('\n');
+      expect(header).toContain(formatTitle(about));
+      expect(header).toContain(`${system} (${about.variant}), seed ${about.seed}`);
+      expect(header).not.toContain('…');
+      expect(header.includes(' crashed ')).toBe(time !== '15s');
+      expect(screen()).toMatch(size === SMALL ? /1-9 panels/ : /9 Events/);
+      expect(/Gauges.*Requests/s.test(screen())).toBe(size === MIDDLE);
+    }
+  },
+);
+
+test('`i` switches to the detailed screen and back, and another panel needs no switch', () => {
+  const { press, screen } = openScenario('start/chord', { size: SMALL });
+  const hasTabs = (...keys: readonly string[]) => {
+    press(...keys);
+    return screen().includes('9 Events');
+  };
+  expect([hasTabs(), hasTabs('i'), hasTabs('i'), hasTabs('3'), hasTabs('escape')]).toEqual([
+    false,
+    true,
+    false,
+    true,
+    false,
+  ]);
+});
+
+test('a click on a name in the picture selects its node', () => {
+  const { press, screen, view } = openScenario('start/chord', { size: SMALL });
+  const rows = screen().split('\n');
+  const row = rows.findIndex((each) => each.includes('n13'));
+  press(`click ${rows[row].indexOf('n13') + 2} ${row + 1}`);
+  expect(view().inspected?.peer.name).toBe('n13');
+});
+
+test('the list counts the events that it omits', () => {
+  const { press, screen } = openScenario('start/superpeer', { size: SMALL });
+  press(...at('23s'));
+  const [, omitted] = /What happened (\d+) more/.exec(screen());
+  const shown = screen().match(/^ 0:\d\d . /gm);
+  press('9');
+  expect(Number(omitted) + shown.length).toBe(screen().match(/^ 0:\d\d . /gm).length);
+});
+
+test('the pin of a wrong result expires, and its count stays', () => {
+  const { press, screen } = openScenario('start/superpeer', { size: SMALL });
+  press(...at('23s'));
+  expect(screen()).toContain('incomplete at 0:20');
+  press(...at('35s'));
+  expect(screen()).not.toContain('at 0:20');
+  expect(screen()).toContain('1 request failed');
+});
+
+test('a notice expires while the run plays, and a branch offers its comparison', () => {
+  const { press, screen, clock } = openScenario('start/chord', { size: SMALL });
+  const footer = () => screen().trimEnd().split('\n').at(-1);
+  press('space', 'x', 'c', 'n', '3', 'enter');
+  expect(footer()).toContain('branch 1');
+  for (let seconds = 0; seconds < 10; seconds++) clock.pass(1000);
+  expect(footer()).not.toContain('branch 1');
+  expect(footer()).toContain('c compare');
+});
+
+test('the last screen has the verdict and the final state', () => {
+  const { press, screen } = openScenario(
+    '{ system: chord, nodes: 6, duration: 60s,\n faults: { at: 1s, crash: n1 }, expect: [at most one ring: always] }',
+    { size: SMALL },
+  );
+  press('end');
+  expect(screen()).toMatch(/1 expectation passed +Now the ring is ideal\./);
+});
+
+describe('a ring of 20 peers', () => {
+  const open = (rest: string, time: string) => {
+    const run = openScenario(`{ system: chord, nodes: 20, duration: 20s,\n ${rest} }`, { size: SMALL });
+    run.press(...at(time));
+    return run.screen().split('\n').slice(4, 17).join('\n');
+  };
+
+  test('names at least half of them while it is quiet', () => {
+    expect(new Set(open('seed: 1', '1s').match(/n\d+/g)).size).toBeGreaterThanOrEqual(10);
+  });
+
+  test('shows a crash', () => {
+    expect(open('faults: { at: 2s, crash: n16 }', '3s')).toContain('n16 crashed');
+  });
+});
