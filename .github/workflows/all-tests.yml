@@ -21,3 +21,20 @@ jobs:
       - run: npm run test:short
       - run: sudo apt-get update && sudo apt-get install --yes tmux redis-server postgresql webkit2gtk-driver xvfb xauth
       - run: source .ci/tools.sh && scripts/with-servers.sh npm run test:all
+  # The tests above always draw the same cases. This job has new seeds each night.
+  search:
+    runs-on: ubuntu-24.04
+    # The last search, and the shrinking of its failures, may end after the 20 minutes.
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
+          cache: npm
+      - run: npm run search -- --minutes 20
+      - if: failure() || cancelled()
+        uses: actions/upload-artifact@v7
+        with:
+          name: shrunk-failures
+          path: out/search

@@ -1,6 +1,7 @@
 /**
  * The invariants of the engine: what holds in each run of any system. `random-runs.test.ts` checks them
- * on random plans. The accounts here are kept from what an observer sees, apart from the engine's own.
+ * on random plans of a synthetic system, and `model-based.ts` on a sample of the five systems' cases.
+ * The accounts here are kept from what an observer sees, apart from the engine's own.
  *
  * 1. Time never goes back.
  * 2. Each message is delivered, dropped or in flight.

@@ -1,10 +1,13 @@
 // The harness of the model-based tests, `test/protocols/*/guarantees.test.ts`. fast-check draws a
 // case, the simulator runs its scenario, and the test compares what clients were told with a model.
 
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, type RunnerTask, test } from 'vitest';
 import { isCollection, isMap, isSeq, parseDocument } from 'yaml';
-import { type OperationRecord, type ProtocolTypes, Simulation } from '../../../sim/index.ts';
+import { type OperationRecord, type Plan, type ProtocolTypes, Simulation } from '../../../sim/index.ts';
+import { runWithInvariants } from '../engine/invariants.ts';
 import { hasDefaultSeed } from '../seed.ts';
 import { listCovered, listRequired } from './coverage.ts';
 import type { AnySystem } from './runs.ts';
@@ -15,6 +18,9 @@ export const CASE_FACTOR = Number(process.env.PEERSCOPE_CASES ?? 1);
 if (!(CASE_FACTOR > 0)) throw new Error('PEERSCOPE_CASES must be a positive number');
 
 const MAX_MORE_SEEDS = 3;
+
+/** One case of this many also checks the invariants of the engine, which takes several times as long. */
+const AUDIT_PERIOD = 25;
 
 /** An operation with its times and its outcome, which is null if the client got no response. */
 export interface Call<P extends ProtocolTypes> extends OperationRecord<P> {
@@ -54,8 +60,11 @@ export function guarantee<P extends ProtocolTypes, J, Case>(name: string, parts:
   const numRuns = Math.ceil(parts.numRuns * CASE_FACTOR);
   test(`${name} (${numRuns} cases)`, { timeout: 300_000 * Math.max(1, CASE_FACTOR) }, ({ task }) => {
     const seen = new Set<string>();
+    const audit = createAudit();
     const property = fc.property(cases, (drawn) => {
-      check(observe(system, withVersion(scenario(drawn)), seen), drawn);
+      const observed = observe(system, withVersion(scenario(drawn)), seen);
+      audit(observed.simulation.plan);
+      check(observed, drawn);
     });
     const options = { numRuns, endOnFailure: process.env.PEERSCOPE_SHRINK === '0' };
     const listMissing = () => sometimes.filter((situation) => !seen.has(situation));
@@ -66,6 +75,8 @@ export function guarantee<P extends ProtocolTypes, J, Case>(name: string, parts:
     if (result.counterexample !== null) {
       const file = formatScenario(`system: ${system.name}, ${withVersion(scenario(result.counterexample[0]))}`);
       const origin = `Case ${result.numRuns} of PEERSCOPE_SEED=${result.seed} failed.`;
+      const folder = process.env.PEERSCOPE_FAILURES;
+      if (folder !== undefined) writeFileSync(join(folder, `${task.id}.yaml`), `# ${name}\n# ${origin}\n${file}`);
       const hint = 'Save this as failure.yaml, and open it with ./peerscope failure.yaml';
       throw new Error(`${origin} ${hint}\n\n${file}`, { cause: result.errorInstance });
     }
@@ -74,6 +85,21 @@ export function guarantee<P extends ProtocolTypes, J, Case>(name: string, parts:
     if (!seen.has(FLAWED) && parts.describedMayPass === undefined) expectFlawIsFound(parts);
     task.meta.seen = [...seen];
   });
+}
+
+/** Checks the invariants of the engine on a sample of the plans. After a violation it checks all, for shrinking. */
+function createAudit(): (plan: Plan) => void {
+  let count = 0;
+  let period = AUDIT_PERIOD;
+  return (plan) => {
+    if (count++ % period !== 0) return;
+    try {
+      runWithInvariants(plan);
+    } catch (error) {
+      period = 1;
+      throw error;
+    }
+  };
 }
 
 const FLAWED = 'variant: described';
