@@ -45,7 +45,10 @@ const delay = oneof(
   kind('pareto', { minimumUs: between(1, 20_000), shape: constant(1.5) }),
 );
 
-const moment = record({ point: constantFrom('saving', 'saved', 'sent', 'received'), subject: constant(null) });
+const moment = record({
+  point: constantFrom('saving', 'saved', 'unsaved', 'sent', 'received'),
+  subject: constant(null),
+});
 const aim = { message: constant(null), from: selector, to: side, byUs: stepsUs(1, 6), withinUs: forUs };
 
 export const anyAction = oneof(

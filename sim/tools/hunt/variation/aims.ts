@@ -108,6 +108,21 @@ function aimCrash(entry: RawMap, settings: AimSettings, random: Random): RawMap 
   return withDuration(aimed, Math.min(restartUs, (1 + random.int(5)) * MILLISECOND));
 }
 
+/** Whether this is a crash that repeats, and for which the user has chosen no moment. */
+export const canAimAtUnsaved = (entry: RawMap) =>
+  'crash' in entry && hasRate(entry) && partsOf(entry).when === undefined;
+
+/**
+ * A process that forgets what it has just promised does harm only if it is back in time for the
+ * next request, so it restarts at once. The crashes keep their number and their victims: a correct
+ * system may send ahead of its disk too, and need not survive more crashes than the scenario has.
+ */
+export function aimAtUnsaved(entry: RawMap): RawMap {
+  const restartUs = readOwnDurationUs(entry);
+  const brief = restartUs === null ? entry : withDuration(entry, Math.min(restartUs, MILLISECOND));
+  return withParts(brief, { when: 'unsaved', force: true });
+}
+
 function drawMoment({ messages, selectors }: AimSettings, random: Random): string {
   const point = random.pick([
     'saving',

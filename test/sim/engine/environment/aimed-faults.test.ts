@@ -9,6 +9,7 @@ const save = effect<never>('save', { value: { boots: 7 } as never });
 const step = does(2, 0, tell(1, 1), save, tell(1, 2), tell(1, 3));
 const crash = (when: string, more = {}) => at(1, 'crash', { nodes: 'p0', when, restart: '5ms', ...more });
 const slowDisk = at(1, 'disk', { nodes: 'p0', latency: '100ms' });
+const fullDisk = at(1, 'disk', { nodes: 'p0', writes: 'refused' });
 
 testTranscripts('./testdata/aimed-faults.txt', {
   'a crash while saving comes after the effects before the write': { actions: [crash('saving'), step] },
@@ -55,6 +56,19 @@ test.each([
   const { world } = runToEnd({ actions: [aimed, step], system: { judge: { observe } } });
   expect(world.process(0).durable?.boots === 7).toBe(isWritten);
   expect(stops, 'the judge learns of an unfinished write').toEqual([!isWritten]);
+});
+
+test.each([
+  ['sends, and then saves', true, [does(4, 0, tell(1, 1), save)]],
+  ['saves, and then sends', false, [does(4, 0, save, tell(1, 1))]],
+  ['saves on a slow disk, and then sends', false, [slowDisk, does(4, 0, save, tell(1, 1))]],
+  ['sends, and saves in its next step', false, [does(4, 0, tell(1, 1)), does(5, 0, save)]],
+  ['sends after a refused write', true, [fullDisk, does(4, 0, save, tell(1, 1))]],
+  ['sends in the step after a refused write', false, [fullDisk, does(2, 0, save), does(4, 0, tell(1, 1))]],
+])('a process that %s has the moment `unsaved`: %s', (_, hasMoment, actions) => {
+  const { world } = runToEnd({ actions: [at(3, 'crash', { nodes: 'p0', when: 'unsaved' }), ...actions] });
+  expect(world.alive(0)).toBe(!hasMoment);
+  if (hasMoment) expect(world.process(0).durable?.boots).not.toBe(7);
 });
 
 describe('in a scenario', () => {
