@@ -48,6 +48,10 @@ describe('the kind of a failure is its message without', () => {
     expect(normalizeMessage(message, names)).toBe(kind);
   });
 
+  test('does not count the items of a list, even if each has several words', () => {
+    expect(normalizeMessage('n1 lacks old key 3, old key 7 and old key 9', names)).toBe('peer lacks old key #');
+  });
+
   test('but keeps what distinguishes two kinds', () => {
     expect(normalizeMessage('n3 has n4, which is dead', names)).not.toBe(
       normalizeMessage('n3 has n4, which is not registered', names),
