@@ -5,9 +5,18 @@
  *
  * @module
  */
-export type { Check, Checks } from './test/checks.ts';
-export { type FuzzOptions, fuzz } from './test/fuzz.ts';
+export type { MemoryObservation } from '../sim/contract/world.ts';
+export type { Check, Checks, CheckWithMemory } from './test/checks.ts';
+export { type FuzzInput, type FuzzOptions, fuzz } from './test/fuzz.ts';
 export type { Named, Names } from './test/names.ts';
-export type { Duration, FaultEntry, Network, Scenario, ScriptEntry, SettingsOf } from './test/scenario.ts';
+export type {
+  Duration,
+  FaultEntry,
+  Network,
+  Scenario,
+  ScenarioInput,
+  ScriptEntry,
+  SettingsOf,
+} from './test/scenario.ts';
 export { Run, simulate } from './test/simulate.ts';
 export type { Load, Variations } from './test/variations.ts';

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { eachLive } from 'peerscope/protocol';
-import { chord, gossip, news } from 'peerscope/systems';
-import { fuzz, simulate } from 'peerscope/test';
+import { chord, type GossipTypes, gossip, news } from 'peerscope/systems';
+import { type CheckWithMemory, fuzz, simulate } from 'peerscope/test';
 import { expect, test } from 'vitest';
 
 fuzz('neighbours agree, and lookups are short', chord, {
@@ -60,6 +60,21 @@ fuzz('a peer gossips only with others', gossip, {
   },
   runs: 5,
 });
+
+// About change. The memory has the highest version of each peer, and begins anew in each run.
+const versionNeverFalls: CheckWithMemory<GossipTypes, Readonly<Record<number, number>>> = {
+  init: () => ({}),
+  observe: (highest, seen) =>
+    seen.kind === 'changed' && seen.after.own.version > (highest[seen.address] ?? -1)
+      ? { ...highest, [seen.address]: seen.after.own.version }
+      : highest,
+  check: (world, highest) =>
+    eachLive(world, ({ address, state: { own } }) =>
+      own.version < (highest[address] ?? -1) ? `went back to version ${own.version}` : null,
+    ),
+};
+
+fuzz('a peer counts its versions up', gossip, { nodes: 3, faults: ['pause'], always: { versionNeverFalls }, runs: 5 });
 
 // To bound a metric, or to compare two settings on the same runs, use `simulate`.
 test('push-pull spreads updates faster than push', () => {

@@ -61,7 +61,7 @@ function explainEmptyCheck(paths: ReadonlySet<string>, code: string, { world, hi
 
 /** The fields that show what the system has done. The others only select processes or operations. */
 const BEHAVIOUR =
-  /^(state\.(?!role$)|outcome\.|judgeState\.|process\.(status|incarnation|stoppedAtUs)|record\.(?!operation$)|operation\.(?!kind$)|world\.(inFlight|reachable))/;
+  /^(state\.(?!role$)|outcome\.|judgeState\.|process\.(status|incarnation|stoppedAtUs)|record\.(?!operation$)|operation\.(?!kind$)|world\.(inFlight|reachable|recall))/;
 
 /** How finely the search for a check's time window divides the run. */
 const MIN_WINDOW_US = 100 * MILLISECOND;

@@ -111,6 +111,7 @@ function watchWorld({ world, plan }: Simulation, reads: Reads, operations: numbe
     pending: () => watchRecords(world.pending()),
     ended: () => watchRecords(world.ended()),
     listLive: () => indices(size).filter((address) => world.alive(address)),
+    recall: (property) => world.recall?.(property),
     logicalSpan: () => null,
     uncorrected: plan.uncorrected ?? [],
   };

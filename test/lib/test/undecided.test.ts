@@ -23,15 +23,16 @@ describe('fuzz', () => {
   test('passes if its property held', () => fuzzed(holding, { always: ['fine'] }));
 
   test.each([
-    ['a check gave up', givingUp, { always: ['fine'] }, 'too much to do'],
+    ['a check gave up', givingUp, { always: ['fine'] }, 'too much to do\n.*shorter "duration"'],
     ['it had no time for a run', holding, { always: ['fine'], seconds: 0 }, 'no run was completed'],
     [
       'no run had a fault to count from',
       holding,
       { eventually: ['fine'], faults: [{ restart: 'any' }], within: '1s' },
-      'no run decided',
+      'no run decided.*\n.*under "faults"',
     ],
-  ])('is undecided if %s', async (_, system, options, reason) => {
+    ['no run had an operation', holding, { always: ['progress'], operations: {} }, '\n.*under "operations"'],
+  ])('is undecided, and names the remedy, if %s', async (_, system, options, reason) => {
     // A fault without effect also gets a warning.
     vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     await expect(fuzzed(system, options)).rejects.toThrow(new RegExp(`undecided: .*${reason}`));

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { runFuzz } from '../../support/fuzz.ts';
+import { createCache } from '../../support/systems/cache.ts';
+
+const folder = temporaryFolder();
+
+async function listSeeds(options: object) {
+  const seeds = new Set<string>();
+  const always = { counted: ({ seed }) => void seeds.add(seed) };
+  const { failure } = await runFuzz(createCache(0), { nodes: 3, duration: '1s', always, ...options }, folder);
+  return failure ?? [...seeds];
+}
+
+test.each([
+  [{ seed: '3' }, ['3']],
+  [{ runs: '2' }, ['1', '2']],
+  [{ runs: 1, seed: undefined, seconds: '1000' }, ['1']],
+  [{ runs: 1, operations: false, writes: undefined }, ['1']],
+])('with %j, fuzz runs the seeds %j', async (options, seeds) => {
+  expect(await listSeeds(options)).toEqual(seeds);
+});
+
+test.each([
+  { seed: 'three' },
+  { seed: '' },
+  { runs: Number.NaN },
+  { seconds: '1m' },
+  { faults: 'crash' },
+  { faults: [null] },
+  { operations: ['read'] },
+  { operations: { read: 2 } },
+  { writes: 'write' },
+  { within: 30, eventually: ['kept'] },
+  { always: 5 },
+])('fuzz refuses %j by its name', async (options) => {
+  expect(await listSeeds(options)).toMatch(new RegExp(`^fuzz: ${Object.keys(options)[0]}: .*expected`));
+});
