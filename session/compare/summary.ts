@@ -88,7 +88,10 @@ function describeRepair({ timelines, outcomes: [ours, theirs], changes, chance }
       );
       const endUs = trueIntervals[index + 1]?.fromUs ?? Infinity;
       if (unharmed === undefined || endUs === sinceUs) return [];
-      return { name, sinceUs, lengthUs: endUs - sinceUs, hasOtherCause: (unharmed.untilUs ?? Infinity) < endUs };
+      // A run that stays broken while the other one recovers has an answer, whatever else has happened.
+      const isLeftBroken = endUs === Infinity && ours.watches[watch].holds === true;
+      const hasOtherCause = (unharmed.untilUs ?? Infinity) < endUs && !isLeftBroken;
+      return { name, sinceUs, lengthUs: endUs - sinceUs, hasOtherCause };
     }),
   );
   if (outages.length === 0) return [];
@@ -96,10 +99,11 @@ function describeRepair({ timelines, outcomes: [ours, theirs], changes, chance }
     other.lengthUs > one.lengthUs ? other : one,
   );
   const [a, b] = timelines.map(timelineText);
-  const end = lengthUs === Infinity ? 'stays broken' : `holds again ${formatTime(lengthUs)} later`;
-  const text = `In ${b}, "${name}" breaks at ${formatTime(sinceUs)}, and ${end}.`;
-  const caveat = hasOtherCause ? [warn(`In that time, it also breaks in ${a}, for another reason.`)] : [];
-  return [{ text, tone: lengthUs === Infinity ? 'bad' : 'info' }, ...caveat];
+  const broken = `In ${b}, "${name}" breaks at ${formatTime(sinceUs)}`;
+  // The time would include the repair of other faults, or all the churn.
+  if (hasOtherCause) return [info(`${broken}. It later breaks in ${a} too, so the repair has no time of its own.`)];
+  if (lengthUs === Infinity) return [{ text: `${broken}, and stays broken.`, tone: 'bad' }];
+  return [info(`${broken}, and holds again ${formatTime(lengthUs)} later.`)];
 }
 
 /** A request fails if it has a bad verdict. That includes those that were aborted, unserved or are overdue. */

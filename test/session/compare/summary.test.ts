@@ -36,10 +36,7 @@ const CASES: readonly (readonly [string, string, number, string, readonly string
     `${QUIET}faults: [{ at: 3s, crash: greeter-2 }, { at: 5s, restart: greeter-1 }, { at: 6s, restart: greeter-2 }]\n${UP}`,
     2,
     'greeter-1',
-    [
-      'In branch 1, "all are up" breaks at 2s, and holds again 4s later.',
-      'In that time, it also breaks in the trunk, for another reason.',
-    ],
+    ['In branch 1, "all are up" breaks at 2s. It later breaks in the trunk too, so the repair has no time of its own.'],
   ],
   [
     'a metric',
