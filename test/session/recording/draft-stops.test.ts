@@ -8,6 +8,7 @@ import { HOPS } from '../../../session/playback/speed.ts';
 import { bookmarksOf } from '../../../sim/recording/recording.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
+import { isLong } from '../../support/long.ts';
 import { at, openScenario } from '../../support/ui/open-scenario.ts';
 
 const folder = temporaryFolder();
@@ -84,7 +85,7 @@ test('a time from the clock reaches an ending, whatever follows it', async () =>
   expect(await place(TWO_CRASHES, copied, 'bookmark: B', stop('recovery'))).toEqual([first, first, first]);
 });
 
-test('the same holds for an ending after a quiet time', async () => {
+test.runIf(isLong)('the same holds for an ending after a quiet time', async () => {
   const scenario = ring('{ at: 2000400us, pause: { nodes: 5, for: 1h } }', '1s', '3m');
   const [lasts] = watchEndings(scenario);
   expect(await place(scenario, stop(fromClock(lasts)))).toEqual([lasts]);

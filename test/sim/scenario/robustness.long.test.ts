@@ -59,7 +59,7 @@ describe('files that try to use up the memory', () => {
     expect(complaint(`# ${'x'.repeat(2_000_000)}`)).toBe(
       'a scenario has at most 1 MiB of text, this one has 2000002 characters',
     );
-    expect(complaint(`${PRELUDE}config: [ &a x, ${'*a, '.repeat(150_000)} ]`)).toMatch(/^with its aliases expanded/);
+    expect(complaint(`${PRELUDE}config: [ &a x, ${'*a, '.repeat(150_000)} ]`)).toMatch(/more than 100000 values/);
   });
 
   test.runIf(isFull)('a file just within the bounds is read', () => {

@@ -19,7 +19,7 @@ const LARGE = [
 ];
 
 test.each([
-  ...(isLong ? LARGE : LARGE.slice(0, 1)),
+  ...(isLong ? LARGE : []),
   ['brackets', `a: ${'['.repeat(50_000)}`, 'nested deeper'],
   ['braces in many lines', `a: ${'{ b:\n '.repeat(10_000)}`, 'nested deeper'],
   ['dashes', `a:\n${'- '.repeat(20_000)}b`, 'nested deeper'],
@@ -40,7 +40,7 @@ test.runIf(isLong)('a script with as many values as a scenario may have is withi
   expect(findExcess(`script:\n${'  - { at: 1s, crash: n1 }  # why\n'.repeat(MAX_YAML_NODES / 3 - 1)}`)).toBeNull();
 });
 
-test('the keys of different maps are not added up', () => {
+test.runIf(isLong)('the keys of different maps are not added up', () => {
   const inner = keys(6_000).replaceAll('k', '  k');
   expect(findExcess(`a:\n${inner}b:\n${inner}c:\n${'- d: 1\n  e: 1\n'.repeat(11_000)}`)).toBeNull();
 });
