@@ -9,15 +9,35 @@ const LOCK = '.peerscope-lock';
 const POLL_MS = 50;
 /** Only its age can show that the holder of a lock has died on another host. */
 const EXPIRY_MS = 120_000;
+/** A write takes less time, so a user is told of a longer wait. */
+const SILENT_POLLS = 40;
 
-/** Waits for the folder's lock, and holds it during the work. Creates the folder if it is missing. */
-export async function withLock<T>(folder: string, work: () => T | Promise<T>): Promise<T> {
+/** The locks of this process. Any other lock with its id is that of an earlier process, as in a restarted container. */
+const held = new Set<string>();
+
+/**
+ * Waits for the folder's lock, and holds it during the work. Creates the folder if it is missing.
+ * @param onWait gets a message if the wait is long.
+ */
+export async function withLock<T>(
+  folder: string,
+  work: () => T | Promise<T>,
+  onWait?: (text: string) => void,
+): Promise<T> {
   const file = join(folder, LOCK);
   orNull(() => mkdirSync(folder, { recursive: true }));
-  while (!tryLock(file)) await setTimeout(POLL_MS);
+  for (let polls = 0; held.has(file) || !tryLock(file); polls++) {
+    if (polls === SILENT_POLLS)
+      onWait?.(
+        `Waiting for the lock ${file}, which expires within ${EXPIRY_MS / 60_000} minutes. If no other command writes to this folder, delete that file.`,
+      );
+    await setTimeout(POLL_MS);
+  }
+  held.add(file);
   try {
     return await work();
   } finally {
+    held.delete(file);
     orNull(() => rmSync(file));
   }
 }
@@ -36,7 +56,7 @@ function tryLock(file: string): boolean {
 function isAbandoned(file: string): boolean {
   if (Math.abs(Date.now() - lstatSync(file).mtimeMs) > EXPIRY_MS) return true;
   const [pid, host] = readFileSync(file, 'utf8').split(' ');
-  return host === hostname() && !exists(Number(pid));
+  return host === hostname() && (Number(pid) === process.pid || !exists(Number(pid)));
 }
 
 /** Signal 0 only tests for the process. That of another user exists, but refuses the signal. */

@@ -8,6 +8,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { InputError, tryOrExplain } from '../../platform/process/errors.ts';
 import { portableJoin } from '../../platform/process/paths.ts';
 import { resolveUserPath } from '../../platform/process/user.ts';
+import { escapeLine } from '../../sim/base/escape.ts';
 import { tryWrite } from '../cores/journal.ts';
 import type { Shell } from '../shell/shell.ts';
 import { withLock } from './lock.ts';
@@ -98,7 +99,8 @@ export class OutputFolder {
 
   /** Does the work while no other process does such work in this folder. */
   exclusively<T>(work: () => T | Promise<T>): Promise<T> {
-    return withLock(resolveUserPath(this.path, this.shell.env), work);
+    const { env, err } = this.shell;
+    return withLock(resolveUserPath(this.path, env), work, (text) => err.write(`${escapeLine(text)}\n`));
   }
 
   private resolve(name: string) {

@@ -1,9 +1,9 @@
-/** The answer of a study: what its settings did to the main measure in one sentence, and which others changed. */
+/** The answer of a study: what its settings did to the main measure in one sentence, and then to a few others. */
 import { maxOf, minOf } from '../../sim/base/collections.ts';
 import { listSome } from '../../sim/files/reading.ts';
 import { displayEstimate } from '../../sim/tools/study/format.ts';
 import type { Results } from '../../sim/tools/study/results.ts';
-import { adviseRepeat, type Change } from './changes.ts';
+import { adviseRepeat, type Change, findLargest, mergeVerdicts } from './changes.ts';
 import { type Column, listChanges, type Summary } from './summary.ts';
 
 /** Of a longer sweep, the answer names both ends, the minimum and the maximum. */
@@ -11,17 +11,16 @@ const MAX_LEVELS = 5;
 const MAX_OTHERS = 3;
 
 /** Empty for a study that has only the shares of a distribution. */
-export function stateAnswer({ all }: Summary, results: Results): string {
+export function stateAnswer({ all, subjects }: Summary, results: Results): string {
   if (all.length === 0) return '';
-  const [main, ...others] = all;
-  const { cells, distributions } = results.study;
-  const isFlat = listChanges(main).length > 0 && !hasVerdict(main, 'change');
+  const [main, ...others] = subjects;
+  const { cells, distributions, named } = results.study;
+  const isFlat = main === undefined || (listChanges(main).length > 0 && !hasVerdict(main, 'change'));
   return [
     results.missing().length > 0 ? 'Answer so far:' : 'Answer:',
-    `${describeMain(main)}.`,
+    main === undefined ? describeNoChange(all) : `${describeMain(main)}.`,
     isFlat && (distributions.length > 0 || cells[0].timesUs.length > 0) && 'The curves may still differ.',
-    listChanged(others),
-    listUnclear(others),
+    listOthers(others, named.length > 0),
   ]
     .filter(Boolean)
     .join(' ');
@@ -30,32 +29,24 @@ export function stateAnswer({ all }: Summary, results: Results): string {
 const hasVerdict = (column: Column, verdict: Change['verdict']) =>
   listChanges(column).some((change) => change.verdict === verdict);
 
-const findLargest = (changes: readonly Change[]) =>
-  changes.reduce((most, each) => (Math.abs(each.size) >= Math.abs(most.size) ? each : most));
-
-/** Shares come first: a system that fails more requests often looks better in the main measure. */
-function listChanged(columns: readonly Column[]): string {
-  const changes = columns
-    .filter((column) => hasVerdict(column, 'change'))
-    .sort((a, b) => Number(b.scale.unit === '%') - Number(a.scale.unit === '%'))
-    .map((column) => {
-      const all = listChanges(column);
-      const { text, size } = findLargest(all);
-      return `${column.name} (${all.length > 1 && Number.isFinite(size) ? 'up to ' : ''}${text})`;
-    });
-  return changes.length === 0 ? '' : `Other measures changed: ${listSome(changes, MAX_OTHERS)}.`;
+function describeNoChange(columns: readonly Column[]): string {
+  const names = columns.filter((each) => hasVerdict(each, 'unclear')).map(({ name }) => name);
+  if (names.length === 0) return 'all changes are negligible.';
+  return `these runs show no clear change, but cannot rule one out in ${listSome(names, MAX_OTHERS)}.`;
 }
 
-/** Without these, the list of changes would read as complete. */
-function listUnclear(columns: readonly Column[]): string {
-  const names = columns
-    .filter((each) => hasVerdict(each, 'unclear') && !hasVerdict(each, 'change'))
-    .flatMap(({ name, rows }) => (rows.some(({ estimate, result }) => estimate && result.needed > 1) ? name : []));
-  return names.length === 0 ? '' : `Unclear: ${listSome(names, MAX_OTHERS)}.`;
+/** The largest changes come first, so the end of the list hides only smaller ones. */
+function listOthers(columns: readonly Column[], areNamed: boolean): string {
+  const texts = columns.flatMap((column) => {
+    const verdict = mergeVerdicts(listChanges(column).filter(({ after }) => after.result.needed > 1));
+    return verdict === '' ? [] : `${column.name} (${verdict})`;
+  });
+  if (texts.length === 0) return '';
+  return areNamed ? `Also: ${listSome(texts, MAX_OTHERS)}.` : `Next largest: ${texts.slice(0, MAX_OTHERS).join(', ')}.`;
 }
 
 /** How to decide the unclear changes of the main measure; may be empty. Other measures often have no effect to find. */
-export function stateAdvice({ all: [main] }: Summary, results: Results): string {
+export function stateAdvice({ subjects: [main] }: Summary, results: Results): string {
   if (main === undefined || results.missing().length > 0) return '';
   const unclear = listChanges(main).filter(({ verdict }) => verdict === 'unclear');
   const repeat = adviseRepeat(unclear, maxOf(main.rows.map(({ result }) => result.needed)));

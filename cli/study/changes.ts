@@ -5,13 +5,15 @@ import { estimateDifference } from '../../sim/tools/study/difference.ts';
 import { intervalText, type Scale } from '../../sim/tools/study/format.ts';
 import { toObservation } from '../../sim/tools/study/measures.ts';
 import type { PanelRow } from '../../sim/tools/study/panels.ts';
-import type { Estimate } from '../../sim/tools/study/statistics.ts';
+import type { CellDifference } from '../../sim/tools/study/results.ts';
+import { computeEstimate, type Estimate } from '../../sim/tools/study/statistics.ts';
 
 /** Two cells that differ in one factor, which has its first level in `before`. */
 export interface CellPair {
   readonly factor: number;
   readonly before: PanelRow;
   readonly after: PanelRow;
+  readonly pairs: CellDifference['pairs'];
 }
 
 interface Judgement {
@@ -20,6 +22,8 @@ interface Judgement {
   readonly text: string;
   /** Orders the changes of one measure, from the greatest fall to the greatest rise. 0 for the other verdicts. */
   readonly size: number;
+  /** Orders the changes of all measures: the part of the greater mean by which the other is less. 0 for other verdicts. */
+  readonly weight: number;
   /** About how many runs would decide an unclear change. Missing if more runs may not help. */
   readonly runsNeeded?: number;
 }
@@ -36,7 +40,12 @@ const BOUND = { relative: 0.05, share: 0.01 };
 export const BOUND_TEXT = `±${100 * BOUND.relative} % (a share also within ±${100 * BOUND.share} point)`;
 /** Fewer runs miss many real changes. */
 const MIN_RUNS = 5;
-const UNCLEAR: Judgement = { verdict: 'unclear', text: 'unclear', size: 0 };
+/** If this many runs are equal in two cells, then with 95 % confidence fewer than 5 % of all runs differ. */
+const MIN_EQUAL_RUNS = 60;
+/** A share near 100 % hardly changes by a ratio. So a change by this much weighs as much as twice the value. */
+const WEIGHTY_SHARE = 0.1;
+const UNCLEAR: Judgement = { verdict: 'unclear', text: 'unclear', size: 0, weight: 0 };
+const NEGLIGIBLE: Judgement = { ...UNCLEAR, verdict: 'negligible', text: 'negligible' };
 
 /** @param difference that of the runs with the same seed. */
 export function describeChange(pair: CellPair, difference: Estimate | null, measure: Measure, scale: Scale): Change {
@@ -48,54 +57,69 @@ export function describeChange(pair: CellPair, difference: Estimate | null, meas
   const isEqual = difference.min === 0 && difference.max === 0;
   return {
     ...pair,
-    ...(isEqual ? judgeEqual(pair, difference) : judge(before, after, difference, scale)),
+    ...(isEqual ? judgeEqual(pair, difference) : judge(estimateBaseline(pair, measure), difference, scale)),
     paired: (Number(difference.mean) > 0 ? '+' : '') + intervalText(difference, { ...scale, isMedian: false }),
     isEqual,
   };
 }
 
-/** The size comes from the two means, and the verdict from the interval of their paired runs. */
-function judge(before: Estimate, after: Estimate, difference: Estimate, scale: Scale): Judgement {
-  const [from, to, low, high] = [before.mean, after.mean, difference.low, difference.high].map(Number);
+/** The first cell's mean over the runs that the test has used. Cells may differ in their number of runs with a value. */
+function estimateBaseline({ pairs }: CellPair, measure: Measure): Estimate {
+  const observed = pairs.map((pair) => pair.map((run) => toObservation(run, measure)));
+  return computeEstimate(observed.flatMap(([before, after]) => (after.value === null ? [] : before))) as Estimate;
+}
+
+/** A change must be significant, and also larger than the bound. */
+function judge(before: Estimate, difference: Estimate, scale: Scale): Judgement {
+  const [from, mean, low, high] = [before.mean, difference.mean, difference.low, difference.high].map(Number);
+  const [to, distance] = [from + mean, Math.abs(mean)];
   const isShare = scale.unit === '%';
-  // Runs without a partner may reverse the order of the means.
-  if ((low > 0 && to > from) || (high < 0 && to < from)) {
-    const text = sizeText(from * scale.factor, to * scale.factor, Number(before.low) > 0, scale);
-    return { verdict: 'change', text, size: (to - from) / (isShare || from === 0 ? 1 : Math.abs(from)) };
-  }
   const bound = Math.min(BOUND.relative * Math.abs(from), isShare ? BOUND.share : Infinity);
-  if (Math.max(-low, high) <= bound) return { verdict: 'negligible', text: 'negligible', size: 0 };
+  if (Math.max(-low, high) <= bound) return NEGLIGIBLE;
+  if ((low > 0 || high < 0) && distance > bound) {
+    const text = sizeText(from * scale.factor, to * scale.factor, Number(before.low) > 0, scale);
+    const weight = distance / (isShare ? distance + WEIGHTY_SHARE : Math.max(Math.abs(from), Math.abs(to)));
+    return { verdict: 'change', text, size: mean / (isShare || from === 0 ? 1 : Math.abs(from)), weight };
+  }
   // The interval shrinks with the square root of the runs, until it excludes 0 or fits into the bound.
-  const distance = Math.abs(Number(difference.mean));
-  const excess = Number(difference.halfWidth) / Math.max(distance, bound - distance);
+  const excess = Number(difference.halfWidth) / (distance > bound ? distance : bound - distance);
   return { ...UNCLEAR, runsNeeded: difference.runs * excess ** 2 };
 }
 
 /**
- * Equal values may be chance: three runs that pass in both cells say little. Only a share still has
- * an interval then, which shrinks in proportion to the runs. Other measures need `MIN_RUNS`.
+ * Equal values may be chance: five equal counts are likely even if a fifth of all runs differ. Only a
+ * share still has an interval then, which shrinks in proportion to the runs.
  */
-function judgeEqual({ before, after }: CellPair, { runs, halfWidth }: Estimate): Judgement {
-  const runsNeeded = halfWidth ? (runs * halfWidth) / BOUND.share : MIN_RUNS;
-  const areIdentical = before.result.runs.every(
-    (run, index) => run.fingerprint === after.result.runs[index]?.fingerprint,
-  );
-  return runs >= runsNeeded || areIdentical
-    ? { verdict: 'negligible', text: 'equal', size: 0 }
-    : { ...UNCLEAR, runsNeeded };
+function judgeEqual({ pairs }: CellPair, { runs, halfWidth }: Estimate): Judgement {
+  const runsNeeded = halfWidth ? (runs * halfWidth) / BOUND.share : MIN_EQUAL_RUNS;
+  const areIdentical = pairs.every(([before, after]) => before.fingerprint === after.fingerprint);
+  return runs >= runsNeeded || areIdentical ? { ...NEGLIGIBLE, text: 'equal' } : { ...UNCLEAR, runsNeeded };
 }
 
 /** Censored times have no mean, so this tests the share of the runs in which the time has not ended. */
-function judgeCensored({ before, after }: CellPair, measure: Measure): Judgement {
-  const [these, those] = [after, before].map(({ result }) =>
-    result.runs.map((run) => {
-      const { value, isUnended } = toObservation(run, measure);
+function judgeCensored({ pairs }: CellPair, measure: Measure): Judgement {
+  const [those, these] = [0, 1].map((side) =>
+    pairs.map((pair) => {
+      const { value, isUnended } = toObservation(pair[side], measure);
       return { value: value === null && !isUnended ? null : Number(isUnended), trials: 1, isUnended: false };
     }),
   );
   const { low, high } = estimateDifference(these, those, { isShare: true, isSequential: false }) ?? {};
-  if (Number(low) > 0) return { verdict: 'change', text: 'fewer ended', size: Infinity };
-  return Number(high) < 0 ? { verdict: 'change', text: 'more ended', size: -Infinity } : UNCLEAR;
+  if (Number(low) > 0) return { verdict: 'change', text: 'fewer ended', size: Infinity, weight: Infinity };
+  return Number(high) < 0 ? { verdict: 'change', text: 'more ended', size: -Infinity, weight: Infinity } : UNCLEAR;
+}
+
+export const findLargest = (changes: readonly Change[]) =>
+  changes.reduce((most, each) => (each.weight >= most.weight ? each : most));
+
+/** One verdict for several changes of a measure: `up to ×20`, `unclear`, `equal so far`. Empty for none. */
+export function mergeVerdicts(changes: readonly Change[]): string {
+  if (changes.length === 0) return '';
+  const { verdict, text, size } = findLargest(changes);
+  if (verdict === 'change') return changes.length > 1 && Number.isFinite(size) ? `up to ${text}` : text;
+  const isOpen = changes.some((each) => each.verdict === 'unclear');
+  if (changes.every(({ isEqual }) => isEqual)) return isOpen ? 'equal so far' : 'no change found';
+  return isOpen ? 'unclear' : 'negligible';
 }
 
 /**

@@ -2,12 +2,12 @@
 import { groupBy } from '../../sim/base/collections.ts';
 import { counted } from '../../sim/base/format.ts';
 import type { Measure } from '../../sim/scenario/language/measures.ts';
-import { heading, intervalText, type Scale } from '../../sim/tools/study/format.ts';
+import { displayEstimate, intervalText, type Scale } from '../../sim/tools/study/format.ts';
 import { listTrialCounts } from '../../sim/tools/study/measures.ts';
 import { buildPanels, type Panel, type PanelRow } from '../../sim/tools/study/panels.ts';
 import type { Results } from '../../sim/tools/study/results.ts';
 import type { Estimate } from '../../sim/tools/study/statistics.ts';
-import { BOUND_TEXT, type Change, describeChange } from './changes.ts';
+import { BOUND_TEXT, type Change, describeChange, mergeVerdicts } from './changes.ts';
 import { type ExtremeRun, findExtremes } from './seeds.ts';
 
 /** One number of a table. A part that does not apply is empty. */
@@ -30,18 +30,18 @@ export interface Column extends Panel {
 }
 
 export interface Summary {
-  /** All measures but the distributions. The main measure is the first. */
+  /** All measures but the distributions. */
   readonly all: readonly Column[];
+  /** Those that the answer is about, the main measure first. None if the user has named none, and none has changed. */
+  readonly subjects: readonly Column[];
   /** Those in which cells may differ, and those with published values. */
   readonly columns: readonly Column[];
-  /** The others, which need only one line each, by their title. That of a study with one cell is empty. */
-  readonly lists: ReadonlyMap<string, readonly Column[]>;
+  /** The others, which need only one line each. */
+  readonly listed: readonly Column[];
   /** They have several rows for each cell, and so a table each. */
   readonly distributions: readonly Column[];
   /** How to read the columns; may be empty. */
   readonly legend: string;
-  /** For the system's own metrics, if the heading does not say as much. */
-  readonly definitions: readonly string[];
 }
 
 export function summarize(results: Results): Summary {
@@ -58,24 +58,41 @@ export function summarize(results: Results): Summary {
     const measure = measures[index];
     const entries = rows.map((after) => ({
       ...toEntry(after, scale, measure),
-      changes: (differences.get(after.result.cell) ?? []).map(({ factor, against, estimates }) =>
-        describeChange({ factor, before: rows[cells.indexOf(against)], after }, estimates[index], measure, scale),
+      changes: (differences.get(after.result.cell) ?? []).map(({ factor, against, pairs, estimates }) =>
+        describeChange(
+          { factor, before: rows[cells.indexOf(against)], after, pairs },
+          estimates[index],
+          measure,
+          scale,
+        ),
       ),
     }));
     const extremes = rows.length === 1 ? findExtremes(rows[0].result, measure, scale) : [];
-    return { ...panel, entries, extremes, measure };
+    return { ...panel, entries, extremes };
   });
-  const columns = all.filter((column) => !needsOneLine(column, column === all[0]));
+  const subjects = chooseSubjects(all, results);
+  const columns = all.filter((column) => !needsOneLine(column, column === subjects[0]));
   const listed = all.filter((column) => !columns.includes(column) || column.extremes.length > 0);
   return {
     all,
+    subjects,
     columns,
-    lists: groupBy(listed, chooseTitle),
+    listed,
     distributions: panels.filter((panel) => panel.factors.length > factors.length).map(toColumn),
     legend: legendText(all, results),
-    definitions: [...new Set((cells.length > 1 ? columns : all).flatMap((each) => defineMetric(each, each.measure)))],
   };
 }
+
+/** The measures that the user has named, or else those with a clear change. The others follow the main one by size. */
+function chooseSubjects(all: readonly Column[], { study }: Results): readonly Column[] {
+  const [main, ...named] = all.filter(({ name }) => study.named.includes(name));
+  if (main !== undefined) return [main, ...sortByWeight(named)];
+  const isTested = study.repeat.atMost > 1 && all.some((column) => listChanges(column).length > 0);
+  return isTested ? sortByWeight(all).filter((column) => weigh(column) > 0) : all.slice(0, 1);
+}
+
+const weigh = (column: Column) => Math.max(0, ...listChanges(column).map(({ weight }) => weight));
+const sortByWeight = (columns: readonly Column[]) => columns.toSorted((a, b) => weigh(b) - weigh(a) || 0);
 
 /** A column without changes. */
 export function toColumn(panel: Panel): Column {
@@ -83,20 +100,6 @@ export function toColumn(panel: Panel): Column {
 }
 
 export const listChanges = ({ entries }: Column) => entries.flatMap(({ changes }) => changes);
-
-/** The words of a definition that add nothing to a heading. */
-const FILLERS = 'a an and the of that per number share mean live second';
-
-/** The first sentence of its description, unless each of its words begins like one of the heading. */
-function defineMetric({ name, scale }: Column, { metric }: Measure): readonly string[] {
-  if (metric?.kind !== 'own') return [];
-  const [sentence] = metric.description.split(/(?<=\.) (?=[A-Z])/);
-  const listStems = (text: string): readonly string[] => text.toLowerCase().match(/\b\w{1,3}/g) ?? [];
-  const known = listStems(`${heading(name, scale)} ${FILLERS}`);
-  return listStems(sentence).every((stem) => known.includes(stem))
-    ? []
-    : [`${metric.label ?? metric.name}: ${sentence}`];
-}
 
 /** A longer label is not repeated in a heading. */
 const MAX_LABEL = 12;
@@ -158,24 +161,25 @@ function needsOneLine(column: Column, isMain: boolean): boolean {
   return changes.every(({ verdict, isEqual }) => isEqual || (verdict === 'negligible' && !isMain));
 }
 
-function chooseTitle(column: Column): string {
-  if (column.rows.length === 1) return '';
-  const isOpen = listChanges(column).some(({ verdict }) => verdict === 'unclear');
-  return isOpen ? 'Equal so far, but too few runs to rule out a change' : 'No change found in these means';
+/** What the one line of a measure says about its changes; empty in a study of one cell. */
+export function describeListed(column: Column): string {
+  return mergeVerdicts(listChanges(column)).replace(/^./, (first) => first.toUpperCase());
 }
 
 /** One entry for all cells: the range of their values, or their common value with the widest interval. */
-export function mergeEntries({ rows, entries }: Column): Entry {
+export function mergeEntries({ rows, entries, scale }: Column): Entry {
   const greatest = (sizeOf: (estimate: Estimate) => number | null) => {
-    const sizes = rows.map(({ estimate }) => (estimate && sizeOf(estimate)) ?? 0);
+    const sizes = rows.map(({ estimate }) => (estimate === null ? -Infinity : (sizeOf(estimate) ?? 0)));
     return entries[sizes.indexOf(Math.max(...sizes))];
   };
-  const [least, most] = [-1, 1].map((sign) => greatest(({ mean }) => sign * Number(mean)));
+  const [least, most] = [-1, 1].map((sign) => greatest((estimate) => sign * displayEstimate(estimate, scale).value));
   const entry =
     least.value === most.value
       ? greatest(({ halfWidth }) => halfWidth)
       : { ...least, value: `${least.value} to ${most.value}`, interval: '' };
-  return { ...entry, marks: [...new Set(rows.flatMap(({ marks }) => marks))] };
+  const caveats = [...new Set(entries.map((each) => each.caveat))];
+  const caveat = caveats.length === 1 ? caveats[0] : `${caveats.find(Boolean)} in a cell`;
+  return { ...entry, caveat, marks: [...new Set(rows.flatMap(({ marks }) => marks))] };
 }
 
 function legendText(columns: readonly Column[], { study }: Results): string {
@@ -184,7 +188,7 @@ function legendText(columns: readonly Column[], { study }: Results): string {
   return [
     changes.length > 0 && 'Changes are tested against noise (95 %, paired by seed).',
     has('unclear') && '"unclear" means that these runs neither show nor rule out a change.',
-    has('negligible') && `No or negligible change means within ${BOUND_TEXT}.`,
+    changes.length > 0 && `A change within ${BOUND_TEXT} is negligible.`,
     columns.some(({ rows }) => rows.some(isCensored)) && '"never" means not within the run.',
     columns.some((each) => each.scale.isMedian && listChanges(each).some(({ paired }) => paired)) &&
       'Changes compare means, not medians.',

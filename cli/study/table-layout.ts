@@ -7,10 +7,18 @@ import { compareWithBand } from '../../sim/tools/study/comparison.ts';
 import { heading, numberText, type Scale } from '../../sim/tools/study/format.ts';
 import type { PanelRow } from '../../sim/tools/study/panels.ts';
 import type { Palette } from '../shell/terminal.ts';
-import { fillLines, pad, widthOf, wrapText } from '../text/layout.ts';
+import { fillLines, type Layout, pad, widthOf, wrapText } from '../text/layout.ts';
 import type { Change } from './changes.ts';
 import { drawIntervals } from './range.ts';
-import { type Column, type Entry, labelColumns, mergeEntries, nameBaselines } from './summary.ts';
+import {
+  type Column,
+  describeListed,
+  type Entry,
+  labelColumns,
+  mergeEntries,
+  nameBaselines,
+  type Summary,
+} from './summary.ts';
 
 /** Lines of text, which stand beside other blocks. */
 type Block = readonly string[];
@@ -22,34 +30,81 @@ const AXIS_WIDTH = { min: 14, max: 60 };
 const WRAP_WIDTHS = [Infinity, 40, 30, 22, 18, 14, 12, 10];
 const MAX_HEADING_LINES = 3;
 
-export function tableLines(columns: readonly Column[], palette: Palette, width: number): Block {
+/**
+ * The table and the one-line measures in at most `height` lines, if that is possible. To get there it
+ * leaves out the intervals, or gives only one line to the default measures that have changed least.
+ */
+export function fitTable(summary: Summary, mayShorten: boolean, { palette, width }: Layout, height: number) {
+  const { all, subjects, columns, listed } = summary;
+  const layOut = (kept: readonly Column[], edit = (column: Column) => column) => {
+    const others = all.filter((each) => listed.includes(each) || (columns.includes(each) && !kept.includes(each)));
+    const list = listLines(others.map(edit), palette, width);
+    const room = height - (list.length > 0 ? list.length + 1 : 0);
+    const table = tableLines(columns.filter((each) => kept.includes(each)).map(edit), palette, width, room);
+    return [...table, ...(table.length > 0 && list.length > 0 ? [''] : []), ...list];
+  };
+  const whole = layOut(columns);
+  if (whole.length <= height || columns.length < 2) return { lines: whole, isWhole: true };
+  const ranked = [...new Set([...subjects, ...columns])].filter((each) => columns.includes(each));
+  const counts = mayShorten ? indices(ranked.length - 1).map((fewer) => ranked.length - 1 - fewer) : [];
+  const drafts = [
+    () => layOut(columns, withoutIntervals),
+    ...counts.map((count) => () => layOut(ranked.slice(0, count))),
+  ];
+  // No layout has room for so many cells.
+  for (const draft of columns[0].rows.length < height ? drafts : []) {
+    const lines = draft();
+    if (lines.length <= height) return { lines, isWhole: false };
+  }
+  return { lines: mayShorten ? layOut(ranked.slice(0, 1)) : whole, isWhole: !mayShorten };
+}
+
+function withoutIntervals(column: Column): Column {
+  return { ...column, entries: column.entries.map((entry) => ({ ...entry, interval: '' })) };
+}
+
+/** @param height a layout with at most this many lines is preferred. */
+export function tableLines(columns: readonly Column[], palette: Palette, width: number, height = Infinity): Block {
   if (columns.length === 0) return [];
+  const transposed = (isInline: boolean) =>
+    (columns.some(hasPublished) ? [] : WRAP_WIDTHS).map(
+      (most) => () => transpose(columns, { most, isNarrow: !isInline }, palette, width),
+    );
   const layouts = [
     ...indices(MAX_HEADING_LINES).map((extra) => () => sideBySide(columns, 1 + extra, palette)),
-    ...(columns.some(hasPublished) ? [] : WRAP_WIDTHS).map((most) => () => transpose(columns, most, palette, width)),
+    ...transposed(true).slice(0, columns[0].rows.length > 2 ? 1 : undefined),
+    ...transposed(false),
   ];
   const stacks = [false, true].flatMap((isNarrow) =>
     WRAP_WIDTHS.map((most) => () => stack(columns, { most, isNarrow }, palette, width)),
   );
-  return chooseFitting(columns.length === 1 ? stacks : [...layouts, ...stacks], width);
+  return chooseFitting(columns.length === 1 ? stacks : [...layouts, ...stacks], width, height);
 }
 
-/** The first layout that fits, or else the last. */
-function chooseFitting(layouts: readonly (() => Block)[], width: number): Block {
-  const lines = layouts[0]();
-  return blockWidth(lines) <= width || layouts.length === 1 ? lines : chooseFitting(layouts.slice(1), width);
+/** The first layout that fits, or else the first that is narrow enough, or else the last. */
+function chooseFitting(layouts: readonly (() => Block)[], width: number, height = Infinity): Block {
+  const narrow: Block[] = [];
+  for (const layOut of layouts) {
+    const lines = layOut();
+    if (blockWidth(lines) > width) continue;
+    if (lines.length <= height) return lines;
+    narrow.push(lines);
+  }
+  return narrow[0] ?? layouts[layouts.length - 1]();
 }
 
 /** A line for each measure. In a study of one cell, it also names the lowest and the highest run. */
 export function listLines(columns: readonly Column[], palette: Palette, width: number): Block {
+  if (columns.length === 0) return [];
   const names = columns.some(({ extremes }) => extremes.length > 0) ? [['lowest run'], ['highest run']] : [];
   const layOut = (most: number) => () => {
     const rows = columns.map((each) => [
       wrapHeading(each, most, Infinity),
       fillLines(listParts(mergeEntries(each), palette), ' ', most),
       ...names.map((_, index) => fillLines(each.extremes[index]?.text.split(/ (?=\()/) ?? [], ' ', most)),
+      [describeListed(each)],
     ]);
-    return grid([[[], [], ...names], ...rows])
+    return grid([[[], [], ...names, []], ...rows])
       .flat()
       .map(indent);
   };
@@ -65,19 +120,21 @@ function sideBySide(columns: readonly Column[], headingLines: number, palette: P
   return lines.toSpliced(-columns[0].rows.length, 0, rule(lines, palette)).map(indent);
 }
 
-/** A row for each measure. A single change has a column; several stand below their numbers. */
-function transpose(columns: readonly Column[], most: number, palette: Palette, width: number): Block {
+/** A row for each measure. */
+function transpose(columns: readonly Column[], { most, isNarrow }: Wrapping, palette: Palette, width: number): Block {
   const [names, ...cells] = labelRows(columns[0], most);
   const baselines = nameBaselines(columns[0]);
-  const isSingle = cells.length === 2;
-  const head = [...cells.map((row) => row.flat()), isSingle ? [...baselines.values()] : []];
-  const body = columns.map(({ entries }) => [
-    ...entries.map((entry) => [
-      ...fillLines(listParts(entry, palette), ' ', most),
-      ...(isSingle ? [] : changeLines(entry, baselines, palette)),
-    ]),
-    isSingle && baselines.size > 0 ? entries[1].changes.map((change) => changeText(change, palette)) : [],
+  const listInline = ({ changes }: Entry) => changes.filter(({ factor }) => !isNarrow && baselines.has(factor));
+  const head = columns[0].entries.flatMap((entry, cell) => [
+    cells[cell].flat(),
+    ...listInline(entry).map(({ factor }) => [String(baselines.get(factor))]),
   ]);
+  const body = columns.map(({ entries }) =>
+    entries.flatMap((entry) => [
+      [...fillLines(listParts(entry, palette), ' ', most), ...(isNarrow ? changeLines(entry, baselines, palette) : [])],
+      ...listInline(entry).map((change) => [changeText(change, palette)]),
+    ]),
+  );
   const room = width - INDENT.length * 2 - blockWidth(grid([head, ...body]).flat());
   const headings = columns.map((each) => wrapHeading(each, Math.max(0, room), MAX_HEADING_LINES).map(palette.heading));
   const [top, ...rest] = grid([[names.flat(), ...head], ...body.map((row, index) => [headings[index], ...row])]);

@@ -1,10 +1,13 @@
 /** The results of a study for a terminal. */
 
-import { escapeLine } from '../../sim/base/escape.ts';
+import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
+import { listSome } from '../../sim/files/reading.ts';
 import { formatDuration } from '../../sim/index.ts';
+import { setOptions } from '../../sim/report/code.ts';
 import { buildCurves } from '../../sim/tools/study/curves.ts';
 import type { CellResult, Results } from '../../sim/tools/study/results.ts';
+import type { Study } from '../../sim/tools/study/study.ts';
 import { listWarnings } from '../../sim/tools/study/warnings.ts';
 import type { Palette } from '../shell/terminal.ts';
 import { hangingIndent, paragraph } from '../text/layout.ts';
@@ -14,10 +17,15 @@ import type { LoadedStudy } from './load.ts';
 import { curveLines } from './panel.ts';
 import { playCommand } from './seeds.ts';
 import { countRuns, type Summary, summarize } from './summary.ts';
-import { listLines, tableLines } from './table-layout.ts';
+import { fitTable, tableLines } from './table-layout.ts';
+
+/** The height of a small terminal, less the line that names the page, and that of the next prompt. */
+const SCREEN_LINES = 24 - 2;
+const MAX_WARNINGS = 2;
+const MAX_FAULTS = 3;
 
 /**
- * All lines of the result. The warnings and the answer come last, so that they stay on the screen.
+ * All lines of the result. The table and the answer come last, so that they stay on the screen.
  * @param loaded is needed for the command that plays a run.
  */
 export function resultLines(
@@ -26,31 +34,51 @@ export function resultLines(
   width: number,
   loaded?: LoadedStudy,
 ): readonly string[] {
+  const { study } = results;
   const summary = summarize(results);
-  const { columns, lists, distributions, legend, definitions } = summary;
-  const itemLines = (bullet: string, texts: readonly string[]) =>
-    texts.filter(Boolean).flatMap((text) => hangingIndent(bullet, escapeLine(text), 2, width));
-  const textLines = (text: string) => paragraph(escapeLine(text), 0, width);
-  const sections = [
-    tableLines(columns, palette, width),
-    ...[...lists].map(([title, own]) => [...textLines(title).map(palette.heading), ...listLines(own, palette, width)]),
-    ...distributions.map((column) => tableLines([column], palette, width)),
-    ...buildCurves(results).map((curve) => curveLines(curve, palette, width)),
-    itemLines('- ', [legend, ...definitions]).map(palette.dim),
-    itemLines('! ', listWarnings(results)).map(palette.warning),
+  const textLines = (text: string, indent = 0) => paragraph(escapeLine(text), indent, width);
+  const ending = joinSections([
     comparisonLines(results, palette, width),
-    brokenLines(results.cells(), palette, width),
     [
       ...textLines(stateAnswer(summary, results)).map(palette.heading),
       ...textLines(stateAdvice(summary, results)).map(palette.warning),
       ...(loaded === undefined ? [] : seedLines(summary, loaded, width)),
     ],
-  ];
+  ]);
+  const table = fitTable(summary, study.asked !== undefined, { palette, width }, SCREEN_LINES - ending.length);
+  const omitted = table.isWhole ? '' : ' To fit the screen, the table leaves some numbers to report.html.';
   return [
-    ...paragraph(results.study.question, 0, width).map(palette.heading),
-    ...paragraph(methodText(results), 2, width).map(palette.dim),
-    ...sections.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines])),
+    ...paragraph(study.question, 0, width).map(palette.heading),
+    ...paragraph(methodText(results) + omitted, 2, width).map(palette.dim),
+    ...joinSections([
+      ...buildCurves(results).map((curve) => curveLines(curve, palette, width)),
+      brokenLines(results.cells(), palette, width),
+      [
+        ...describeSharedFaults(study).flatMap((text) => textLines(text, 2)),
+        ...warningLines(results, width).map(palette.warning),
+      ],
+      ...summary.distributions.map((column) => tableLines([column], palette, width)),
+      table.lines,
+    ]),
+    ...ending,
   ];
+}
+
+const joinSections = (sections: readonly (readonly string[])[]) =>
+  sections.flatMap((lines) => (lines.length === 0 ? [] : ['', ...lines]));
+
+function warningLines(results: Results, width: number): readonly string[] {
+  const warnings = listWarnings(results);
+  const shown = warnings.slice(0, MAX_WARNINGS).flatMap((text) => hangingIndent('! ', escapeLine(text), 2, width));
+  const more = warnings.length - MAX_WARNINGS;
+  return more > 0 ? [...shown, `  report.html has ${counted(more, 'more warning')}.`] : shown;
+}
+
+/** Two sentences, or none if the cells have no fault in common. */
+export function describeSharedFaults({ sharedFaults }: Study): readonly string[] {
+  if (sharedFaults === undefined) return [];
+  const options = setOptions(sharedFaults.removal).map(shellQuote).join(' ');
+  return [`Faults in all cells: ${listSome(sharedFaults.entries, MAX_FAULTS)}.`, `To remove them: ${options}`];
 }
 
 /** For the first measure whose runs differ. The command is not wrapped, so that it can be copied. */

@@ -24,7 +24,13 @@ export interface EditedScenario {
   readonly label?: string | undefined;
 }
 
+/** Whether the edit removes an entry of a list, such as one fault. Null would leave an invalid entry there. */
+export function removesEntry({ path, value }: Pick<Edit, 'path' | 'value'>): boolean {
+  return value === null && /^(faults|script|churn|workload)\.\d+$/.test(path);
+}
+
 export function toOverride({ path, value }: Pick<Edit, 'path' | 'value'>): string {
+  if (removesEntry({ path, value })) return `${path}=`;
   const text = typeof value === 'string' ? stringify(value, { lineWidth: 0 }).trim() : JSON.stringify(value);
   return `${path}=${text}`;
 }

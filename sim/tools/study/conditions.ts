@@ -1,15 +1,12 @@
 /** What a run stores beside its metrics, so that `confounders.ts` can tell what else a factor has changed. */
 import { sumOf } from '../../base/collections.ts';
 import { allProcesses } from '../../contract/helpers.ts';
-import { findLatency, listMetrics, listSettlingMetrics } from '../../contract/metric-table.ts';
-import type { Kinded } from '../../contract/protocol-types.ts';
+import { listSettlingMetrics } from '../../contract/metric-table.ts';
 import type { UsedFallback } from '../../contract/system.ts';
 import { findSettlingStart } from '../../engine/measure/settling.ts';
 import type { Simulation } from '../../engine/simulation.ts';
-import { summarizeDistribution } from '../../report/metrics/distribution.ts';
 import { activeEndUs } from '../../scenario/cool-down.ts';
 import { asksForMetric, isInWindow, measuredTime } from '../../scenario/measured.ts';
-import type { Statistic } from '../../scenario/plan.ts';
 import { mayLimitBandwidth } from '../../scenario/plan-of.ts';
 import { listBrokenAfterFault } from './zero-times.ts';
 
@@ -34,13 +31,8 @@ export interface RunConditions {
   readonly clockStartsUs: Readonly<Record<string, number>>;
   /** Those that begin at an event of churn, at a restart or at the end of a pause. */
   readonly lateClocks: readonly string[];
-  /** For each latency: its statistics over the requests without a recent fault. Empty in a run without faults. */
-  readonly undisturbed: Readonly<Record<string, Partial<Record<Statistic, number>>>>;
   readonly fallback: UsedFallback | undefined;
 }
-
-/** Fewer requests say too little about a latency. */
-const MIN_UNDISTURBED = 20;
 
 export function readConditions(simulation: Simulation, initial: number): RunConditions {
   const { plan, series, counters, begun, lastDisturbanceUs } = simulation;
@@ -60,27 +52,8 @@ export function readConditions(simulation: Simulation, initial: number): RunCond
     hasTotalRates: plan.workload.length > 0 && !plan.workload.some(({ perNode }) => perNode),
     own: Object.fromEntries([...own].map((each) => [each.name, each.read(summary)])),
     ...readClocks(simulation),
-    undisturbed: lastDisturbanceUs === null ? {} : measureUndisturbed(simulation),
     fallback: plan.system.judge.findFallback?.(summary.judged, summary.world),
   };
-}
-
-function measureUndisturbed(simulation: Simulation): RunConditions['undisturbed'] {
-  const { system } = simulation.plan;
-  const records = simulation.summary().faults.listUndisturbed();
-  const entries = listMetrics(system).flatMap(({ name }) => {
-    const latency = findLatency(system, name);
-    if (latency === null) return [];
-    const timesUs = records
-      .filter(({ operation }) => latency.operations.includes((operation as Kinded).kind))
-      .filter(({ judgement }) => !latency.onlyGood || system.judge.verdicts[judgement?.verdict ?? '']?.good)
-      .map(({ startUs, endUs }) => Number(endUs) - startUs);
-    const distribution = timesUs.length < MIN_UNDISTURBED ? null : summarizeDistribution(timesUs);
-    if (distribution === null) return [];
-    const { mean, p90, p95, p99, max } = distribution;
-    return [[name, { mean, p90, p95, p99, max }] as const];
-  });
-  return Object.fromEntries(entries);
 }
 
 function readClocks(simulation: Simulation): Pick<RunConditions, 'clockStartsUs' | 'lateClocks'> {

@@ -1,28 +1,23 @@
 /**
- * Why right numbers may suggest a wrong conclusion: a second variable, a fault or a fallback that
+ * Why right numbers may suggest a wrong conclusion: a second variable, a fallback that
  * hides an effect, a late clock, or a default of the model. Each note rests on the runs' `conditions`.
  */
 import { counted, formatNumber, formatValue } from '../../base/format.ts';
 import type { Measure } from '../../scenario/language/measures.ts';
-import { toObservation } from './measures.ts';
 import type { CellResult } from './results.ts';
 import type { Study } from './study.ts';
 import { findRise, listSweeps, meanOf, NOTABLE_RATIO, type ReadRun, type Sweep, varies } from './sweeps.ts';
 
-const MAX_NOTES = 2;
 /** Two shares differ notably from this distance on. */
 const NOTABLE_SHARE = 0.02;
-/** Faults hide an effect if the ratio between two cells is this many times larger without them. */
-const MASKING_RATIO = 1.5;
 
 export function describeConfounders(study: Study, cells: readonly CellResult[]): readonly string[] {
   const { measures } = study;
   const sweeps = listSweeps(study, cells);
-  const inFirstSweep = [describeFallback, describeDifferences, describeMasking, describeShiftedClock].flatMap(
-    (describe) => sweeps.flatMap((sweep) => describe(sweep, measures)).slice(0, 1),
+  const inFirstSweep = [describeFallback, describeDifferences, describeShiftedClock].flatMap((describe) =>
+    sweeps.flatMap((sweep) => describe(sweep, measures)).slice(0, 1),
   );
-  const notes = [...inFirstSweep, ...describeLateClock(cells, measures), ...describeDefaults(sweeps, measures)];
-  return notes.slice(0, MAX_NOTES);
+  return [...inFirstSweep, ...describeLateClock(cells, measures), ...describeDefaults(sweeps, measures)];
 }
 
 // A second variable
@@ -78,24 +73,6 @@ function describeFallback(sweep: Sweep): readonly string[] {
   const rescued = listRescued(worst);
   if (rescued.length === 0 || !varies(sweep, rescued[0].hides)) return [];
   return [`In ${rescued.length} of ${counted(worst.runs.length, 'run')} (${worst.cell.name}), ${rescued[0].text}`];
-}
-
-/** The timeouts after a fault take equally long in all cells, and so may determine a latency, above all its tail. */
-function describeMasking({ cells }: Sweep, measures: readonly Measure[]): readonly string[] {
-  return measures.flatMap((measure) => {
-    const { name, query, window } = measure;
-    if (query === undefined || window !== undefined) return [];
-    const undisturbed: ReadRun = ({ conditions }) => conditions?.undisturbed[query.name]?.[query.statistic ?? 'mean'];
-    const measured: ReadRun = (run) => toObservation(run, measure).value ?? undefined;
-    const rise = findRise(cells, undisturbed);
-    if (rise === null) return [];
-    const [fast, slow] = rise.map((cell) => meanOf(cell, measured) / meanOf(cell, undisturbed));
-    if (!(fast > MASKING_RATIO * Math.max(1, slow))) return [];
-    const format = (us: number) => formatValue(Number(us.toPrecision(2)), 'us');
-    const [from, to] = rise.map((each) => `${format(meanOf(each, undisturbed))} (${each.cell.name})`);
-    const evidence = `Without the requests that a fault may have delayed, it rises from ${from} to ${to}.`;
-    return `Faults hide a change of "${name}". ${evidence} To measure that, remove the faults and any churn.`;
-  });
 }
 
 /** A part of the work is done while a partition lasts, so the recovery from a longer one may look faster. */

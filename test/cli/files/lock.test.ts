@@ -6,6 +6,7 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import { withLock } from '../../../cli/files/lock.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { isLong } from '../../support/long.ts';
 
 const folder = temporaryFolder();
 
@@ -24,6 +25,7 @@ test('the second writer waits for the first, also if that one fails', async () =
 
 test.each([
   ['a process that has ended', `${spawnSync(process.execPath, ['--version']).pid} ${hostname()}`, new Date()],
+  ['an earlier process with the same id', `${process.pid} ${hostname()}`, new Date()],
   ['another host, from long ago', `${process.pid} elsewhere`, new Date(0)],
 ])('the lock of %s blocks nothing', async (_, holder, time) => {
   const file = join(folder, await withLock(folder, () => readdirSync(folder)[0]));
@@ -44,3 +46,15 @@ test("the lock of another user's process holds", async () => {
   rmSync(file);
   expect(await written).toBe('written');
 });
+
+test.runIf(isLong)(
+  'a long wait names the file of the lock',
+  async () => {
+    const file = join(folder, await withLock(folder, () => readdirSync(folder)[0]));
+    writeFileSync(file, '77 elsewhere');
+    const onWait = vi.fn(() => rmSync(file));
+    await withLock(folder, () => {}, onWait);
+    expect(onWait).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(file));
+  },
+  30_000,
+);

@@ -1,4 +1,5 @@
 /** The parts of a queue, on a Redis of their own. The tests end each wait themselves. */
+
 import { spawn, spawnSync } from 'node:child_process';
 import timers from 'node:timers/promises';
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -9,6 +10,7 @@ import { QueueServer } from '../../../cli/queue/server.ts';
 import { findOtherVersion, queueName, registerVersion } from '../../../cli/queue/versions.ts';
 import { worker } from '../../../cli/queue/worker.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
+import type { Code } from '../../../sim/report/code.ts';
 import { abortedResult, createTask, MAX_CACHED_SCENARIOS, type RunResult } from '../../../sim/tools/study/run.ts';
 import { inShell, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { replace, withShell } from '../../support/cli/outside.ts';
@@ -48,9 +50,13 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
   });
 
   /** With an empty database. */
-  async function connected() {
+  async function connected(code?: Code) {
     const said: string[] = [];
-    const shell = { err: { write: (text: string) => said.push(text) }, env: {} } as unknown as Shell;
+    const shell = {
+      err: { write: (text: string) => said.push(text) },
+      env: {},
+      givenCode: () => code,
+    } as unknown as Shell;
     const server = await QueueServer.connect(`redis://127.0.0.1:${port}/${databases++}`, shell);
     const queue = (name: string) => kept(server.queue(name));
     const open = async (text = 'a scenario') => kept(await QueuePool.open([text], 'code', server, shell));
@@ -220,6 +226,19 @@ describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis
       removeOnFail: true,
     });
   });
+
+  test.each(['module', 'program'] as const)(
+    'the result of a %s is not kept: its data may have changed',
+    async (kind) => {
+      heldWaits();
+      const { server, open } = await connected({ kind, path: '/own', name: 'own' });
+      let version = 0;
+      kept(server.worker(queueName('code'), async () => JSON.stringify({ events: ++version }), 1));
+      const results: RunResult[] = [];
+      for (const pool of [await open(), await open()]) await pool.run([TASK], (result) => results.push(result));
+      expect(results).toEqual([{ events: 1 }, { events: 2 }]);
+    },
+  );
 
   test('a run is offered again, also after an error, until the study ends', async () => {
     const waits = heldWaits();

@@ -46,7 +46,7 @@ test.each([
 test('an answer without a change names the measures that have one', () => {
   const study = 'vary: { nodes: [2, 3] }\nrepeat: 5\nmeasure: [path length, members, time-outs]';
   const [answer] = conclude(study, (set) => ({ values: { 'path length': 1, members: nodesIn(set), 'time-outs': 1 } }));
-  expect(answer).toMatch(/changed: members \(\+50%\)\.$/);
+  expect(answer).toMatch(/Also: members \(\+50%\), time-outs/);
 });
 
 test('an answer with shorter paths first says that fewer lookups were correct', () => {
@@ -57,7 +57,7 @@ test('an answer with shorter paths first says that fewer lookups were correct', 
       values: { 'path length': 4 * share, members: nodesIn(set), 'lookups correct': share, 'lookups judged': 900 },
     };
   });
-  expect(answer).toMatch(/changed: lookups correct \(-50 points\), members/);
+  expect(answer).toMatch(/Also: lookups correct \(-50 points\), members/);
 });
 
 test('an answer without a change does not pass over a measure that may have one', () => {
@@ -65,7 +65,38 @@ test('an answer without a change does not pass over a measure that may have one'
   const [answer] = conclude(study, (set, seed) => ({
     values: { 'path length': 1, members: nodesIn(set), 'convergence time': seed === 1 ? 10 ** nodesIn(set) : 1 },
   }));
-  expect(answer).toMatch(/changed: members \(up to ×2\)\. Unclear: convergence time\.$/);
+  expect(answer).toMatch(/Also: members \(up to ×2\), convergence time \(unclear\)\.$/);
+});
+
+const DEFAULTS = `set: { measure.metrics: [path length, members, time-outs, maintenance rate, lookups latency p99] }
+vary: { nodes: [2, 3] }
+repeat: 5
+`;
+/** From the first cell to the second, each number is multiplied by its factor. The path length is noisy. */
+const changeBy = (factors: Record<string, number>) => (set: string, seed: number) => {
+  const entries = Object.entries(factors).map(([name, factor]) => [name, 100 * (nodesIn(set) === 2 ? 1 : factor)]);
+  const noise = nodesIn(set) === 2 ? 0 : 30 * (seed - 3);
+  return { fingerprint: set, values: { 'path length': 100 + noise, ...Object.fromEntries(entries) } };
+};
+const FACTORS = { members: 1.2, 'time-outs': 0.25, 'maintenance rate': 2, 'lookups latency p99': 1.5 };
+
+test('without a named measure, the answer gives the largest changes first, and no advice on a noisy one', () => {
+  const [answer, advice] = conclude(DEFAULTS, changeBy({ ...FACTORS, 'lookups latency mean': 20 }));
+  expect(answer).toMatch(/^Answer: lookups latency mean is .*×20.* timeouts .* maintenance rate .* p99 /);
+  expect(answer + advice).not.toMatch(/path length|members|--repeat/);
+});
+
+test.each(['measure: path length', 'plot: { y: path length }', 'measure: path length\nplot: { y: members }'])(
+  'with %j, the answer and the advice are about the path length, although others change more',
+  (keys) => {
+    const [answer, advice] = conclude(DEFAULTS + keys, changeBy(FACTORS));
+    expect(answer).toMatch(/^Answer: path length is [^:]*$/);
+    expect(advice).toMatch(/--repeat .* path length/);
+  },
+);
+
+test('an answer without a clear change says what it cannot rule out', () => {
+  expect(conclude(DEFAULTS, changeBy({}))[0]).toMatch(/no clear change.* path length/);
 });
 
 test.each([

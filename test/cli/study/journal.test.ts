@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { sortJournal } from '../../../cli/study/finish.ts';
-import { JOURNAL, type JournalLine, readJournals, studyJournal } from '../../../cli/study/journal.ts';
+import { JOURNAL, type JournalLine, readJournals, retireRuns, studyJournal } from '../../../cli/study/journal.ts';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { resultsOf } from '../../support/sim/study-results.ts';
@@ -59,6 +59,14 @@ describe('journals', () => {
     expect(() => readJournals(['b', 'c'], env)).toThrow(
       `${join('c', 'journal.ndjson')}:1: this run has another fingerprint than in ${join('b', 'journal.ndjson')}:2`,
     );
+  });
+
+  test('that disagree about a run block no study, and are readable again once it has retired their runs', () => {
+    writeJournal('d/journal.ndjson', [line('x', 'new'), line('y', 'new'), line('x', 'new', 'g')]);
+    const lines = readJournals(['d'], env, { canRemake: true });
+    expect(lines.map(({ unrepeatable }) => unrepeatable)).toEqual([true, undefined]);
+    retireRuns('d', 'new', env);
+    expect(readJournals(['d'], env).map(({ code }) => code)).toEqual(['new-stale-1', 'new-stale-1']);
   });
 
   test('are sorted so that entries of other studies or other code versions follow those of the current study', () => {

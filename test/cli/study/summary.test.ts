@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { plotFile } from '../../../cli/study/plot-file.ts';
-import { listChanges, mergeEntries, summarize } from '../../../cli/study/summary.ts';
+import { describeListed, listChanges, mergeEntries, summarize } from '../../../cli/study/summary.ts';
 import { heading } from '../../../sim/tools/study/format.ts';
 import { resultsOf } from '../../support/sim/study-results.ts';
 
@@ -26,7 +26,13 @@ test.each([
   ['+50%', [2, 2, 2], [3, 3, 3]],
   ['unclear', [2], [3]],
   ['unclear', [0, 0], [0, 0]],
-  ['equal', [1, 2, 3, 4, 5], [1, 2, 3, 4, 5]],
+  ['unclear', [1, 2, 3, 4, 5], [1, 2, 3, 4, 5]],
+  ['equal', Array(60).fill(0), Array(60).fill(0)],
+  // Significant, but the interval or the size is within the negligible range.
+  ['negligible', [90, 100, 110], [92, 102, 112]],
+  ['unclear', [90, 100, 110], [93, 104, 115]],
+  // The last run has no partner, and so counts neither for the test nor for the size.
+  ['+10%', [90, 100, 110, 900], [99, 110, 121]],
 ])('the change is %s from %j to %j', (text, before, after) => {
   expect(listChanges(summaryOf(before, after).all[1])[0].text).toBe(text);
 });
@@ -41,15 +47,15 @@ test.each([
 test.each([
   ['equal', [499, 500, 501], '500.0'],
   ['close, with a narrow interval', [502, 501, 500], '500.0 to 501.0'],
-  ['close, but significant', [500, 501, 502], undefined],
+  ['close, but significant', [500, 501, 502], '500.0 to 501.0'],
   ['equal, with a wide interval', [400, 500, 600], undefined],
   ['far apart, with a wide interval', [400, 600, 900], undefined],
 ])('a measure whose means are %s (%j) has the line %s', (_, after, text) => {
-  expect([...summaryOf([499, 500, 501], after).lists.values()].flat().map(mergeEntries).at(1)?.value).toBe(text);
+  expect(summaryOf([499, 500, 501], after).listed.map(mergeEntries).at(1)?.value).toBe(text);
 });
 
 test('single runs do not show that nothing changes', () => {
-  expect(summaryOf([2], [2]).lists.size).toBe(0);
+  expect(summaryOf([2], [2]).listed).toEqual([]);
 });
 
 test('the bound of a share is one point', () => {
@@ -59,11 +65,11 @@ test('the bound of a share is one point', () => {
 });
 
 test.each([
-  ['expectations met', /too few runs/],
+  ['expectations met', /Equal so far/],
   ['lookups correct', /No change/],
-])('five flawless runs of 1,000 lookups list "%s" under %s', (name, title) => {
-  const { lists } = summaryOf([1, 1, 1, 1, 1], [1, 1, 1, 1, 1], name);
-  expect([...lists.keys()].at(-1)).toMatch(title);
+])('five flawless runs of 1,000 lookups say of "%s": %s', (name, title) => {
+  const { listed } = summaryOf([1, 1, 1, 1, 1], [1, 1, 1, 1, 1], name);
+  expect(describeListed(listed.at(-1))).toMatch(title);
 });
 
 test('a number says if runs are missing from it', () => {
@@ -76,14 +82,16 @@ test('a table and a plot say per what a rate is', () => {
   for (const text of [heading('', columns[0].scale), plotFile(columns[0])]) expect(text).toContain('per peer');
 });
 
-test.each([
-  ['Number of hops per path.', 0],
-  ['Hops per peer.', 1],
-])('the terminal prints the definition "%s" of path length (hops) %i times', (description, count) => {
-  const results = resultsOf('repeat: 1\nmeasure: path length', () => ({ values: {} }));
-  const [measure] = results.study.measures;
-  results.study.measures[0] = { ...measure, metric: { ...measure.metric, description } };
-  expect(summarize(results).definitions).toHaveLength(count);
+test('runs beyond those that sequential stopping needs change no difference', () => {
+  const study = (repeat: string) => `vary: { nodes: [8, 9] }\nrepeat: ${repeat}\nmeasure: members`;
+  const numbersOf = (set: string, seed: number) => ({
+    values: { members: 100 + seed + (set.includes('nodes=8') ? 0 : seed <= 4 ? 20 + seed : 500) },
+  });
+  const sequential = resultsOf(study('{ until: 50%, at least: 4, at most: 9 }'), numbersOf);
+  const describe = () => listChanges(summarize(sequential).all[0]).map(({ text, paired }) => [text, paired]);
+  const fresh = describe();
+  sequential.addStored(resultsOf(study('9'), numbersOf).runs());
+  expect(describe()).toEqual(fresh);
 });
 
 test('a plot says if it cuts an interval or its axis', () => {

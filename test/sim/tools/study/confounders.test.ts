@@ -14,7 +14,6 @@ const LOSS = { 'network.loss': ['0%', '5%'] };
 const TIMEOUTS = { 'config.rpcTimeout': ['2s', '4s'] };
 const SUCCESSORS = { 'config.successors': [1, 4] };
 const NO_FALLBACK = { 'traits.fallsBackOnFingers': false, 'traits.rejoinsWhenIsolated': false };
-const LATENCIES = { 'network.latency': ['5ms', '20ms'] };
 const fault = (keys: object) => ({ faults: [{ at: '2s', ...keys }] });
 
 test.each([
@@ -45,8 +44,6 @@ test.each([
   ['successors that suffice', { 'config.successors': [3, 4] }, fault({ crash: 'any 2' }), LATENCY, []],
   ['successors that leave', SUCCESSORS, fault({ leave: 'n1' }), LATENCY, []],
   ['successors alone', SUCCESSORS, { ...fault({ crash: 'any 2' }), ...NO_FALLBACK }, 'lookups correct', []],
-  ['a tail of timeouts', LATENCIES, fault({ crashHost: 'any 2' }), 'lookups latency p99', [/Faults hide.*5ms.*20ms/]],
-  ['a tail without timeouts', LATENCIES, fault({ crash: 'n1' }), 'lookups latency p99', []],
   ['a restart', {}, fault({ crash: { nodes: 'n1', restart: 'after 3s' } }), 'time until ideal ring', [/last restart/]],
   ['a repair', {}, fault({ crash: 'n1' }), 'time until ideal ring', []],
 ])('a study of %s names only what its table hides', (_, vary, set, measure, notes) => {
