@@ -7,7 +7,10 @@ import { isFault } from '../../faults/kinds.ts';
 import { parseRawScenario } from '../../scenario/load.ts';
 import { asRawMap, entriesOf, type RawMap } from '../../scenario/syntax/raw.ts';
 import type { BaseScenario } from './cell-plan.ts';
-import type { StudyCell } from './study.ts';
+import type { Cell } from './cells.ts';
+
+/** A cell with the index of its scenario, and all its overrides. */
+type EditedCell = Cell & { readonly scenario: number; readonly set: readonly string[] };
 
 export interface SharedFaults {
   /** As the scenario writes them: `{ at: 20s, crash: n1 }`. */
@@ -25,7 +28,7 @@ const KEYS: Readonly<Record<string, (entry: RawMap) => boolean>> = {
 
 /** Undefined if there are none, or if the study compares nothing. */
 export function findSharedFaults(
-  cells: readonly StudyCell[],
+  cells: readonly EditedCell[],
   bases: readonly BaseScenario[],
 ): SharedFaults | undefined {
   if (cells.length < 2) return undefined;
