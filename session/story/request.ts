@@ -8,15 +8,17 @@ import type { Story } from './storyteller.ts';
 const MAX_CANDIDATES = 6;
 
 /**
- * A request that has just got a wrong result, or else one with a lost message to a subject of the
- * story. Null without either.
+ * @param followed the request that the screen would show without a story.
  * @param visibleUs a request stays for this long after its result.
  */
-export function findHurtRequest(
-  { sinceUs, subjects }: Story,
-  player: Player,
-  visibleUs: number,
-): OperationRecord | null {
+export function chooseRequest(story: Story, followed: OperationRecord | null, player: Player, visibleUs: number) {
+  // At the end, the last request of a script is a result of the run. That of a workload is an accident.
+  if (story.kind === 'final') return followed?.scripted ? followed : null;
+  return findHurtRequest(story, player, visibleUs) ?? followed;
+}
+
+/** A request that has just got a wrong result, or else one with a lost message to a subject of the story. */
+function findHurtRequest({ sinceUs, subjects }: Story, player: Player, visibleUs: number): OperationRecord | null {
   const { simulation, log } = player;
   const { events, nowUs, injections, world } = simulation;
   const fromUs = Math.max(sinceUs, nowUs - visibleUs);

@@ -74,7 +74,10 @@ it.skipIf(!hasTmux)('a session shows the states of the run without a dashboard',
           texts.every((text) => (typeof text === 'string' ? screen.includes(text) : text.test(screen))),
         `a whole frame of ${size.columns} × ${size.rows} with ${texts.join(', ')}`,
       );
-    // Opens, plays, pauses.
+    // Opens with the calm screen. The detailed one has the number of the event.
+    await at.until(/i details/);
+    at.press('i');
+    // Plays, pauses.
     await shows(SMALL, '▶ playing ×0.1', /\.(?!000)\d{3} /);
     at.press('space');
     await shows(SMALL, '‖ paused');

@@ -106,9 +106,14 @@ it.each(SINGLE_RUNS.filter((file) => isFull || !file.includes('/papers/')))(
   },
 );
 
-it('at 80 × 24, the dashboard of chord-churn shows the whole ring, its description, sparklines and all tabs', () => {
+it('at 80 × 24, the detailed screen of chord-churn shows the whole ring, its description, sparklines and all tabs', () => {
   const { plan, scenario } = shipped('chord-churn');
-  const { dashboard, session, screen } = openDashboard(plan, { scenario, introduces: true, size: SIZES[1] });
+  const { dashboard, session, screen } = openDashboard(plan, {
+    scenario,
+    introduces: true,
+    size: SIZES[1],
+    isDetailed: true,
+  });
   session.player.forward(10e6);
   expect(plainRows(dashboard).filter((row) => /^ {2}.{0,45}●/.test(row)).length).toBeGreaterThanOrEqual(10);
   expect(screen()).toMatch(/About \d+ more lines.*converges.*members +64 ▆.*stale successors/s);

@@ -26,6 +26,8 @@ describe.skipIf(!hasTmux).concurrent('on a terminal', () => {
   it('takes a click of the mouse', () =>
     onTerminal(`${RING} --paused`, SMALL, async (terminal) => {
       await terminal.until(/q quit/);
+      terminal.press('i');
+      await terminal.until(/4 Metrics/);
       terminal.press('\u001b[<0;30;22M');
       await terminal.until(/\[4 Metrics\]/);
       terminal.press('q');

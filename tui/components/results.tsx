@@ -27,6 +27,10 @@ export function Results({ view, size }: PanelProps) {
     [failed, [`✗ ${counted(failed, 'request')} failed`, BAD]],
     [right, [`${failed > 0 ? formatNumber(right) : counted(right, 'request')} correct`, MUTED]],
     [unjudged, [`${counted(unjudged, 'request')} ${NOT_JUDGED}`, MUTED]],
+    [
+      view.isDemonstration ? 0 : count('right'),
+      [`✓ ${count('right')} of ${counted(view.expectations.length, 'expectation')}`, MUTED],
+    ],
   ];
   const shown = groups.flatMap(([count, span]) => (count === 0 ? [] : [[span]]));
   const left = fitGroups(shown, size.columns - spansWidth(PANEL_KEYS) - 2);

@@ -52,7 +52,7 @@ const NEUTRAL: Readonly<Record<Tone, string>> = {
   muted: '38;5;244',
   faint: '38;5;242',
   accent: '38;5;32',
-  dimmed: '38;5;67',
+  dimmed: '38;5;103',
   good: '38;5;29',
   warn: '38;5;166',
   bad: '38;5;197',

@@ -57,12 +57,14 @@ test('the list counts the events that it omits', () => {
   expect(Number(omitted) + shown.length).toBe(screen().match(/^ 0:\d\d . /gm).length);
 });
 
-test('the pin of a wrong result expires, and its count stays', () => {
+test('the pin of a wrong result expires, also at the recovery, and its count stays', () => {
   const { press, screen } = openScenario('start/superpeer', { size: SMALL });
-  press(...at('23s'));
+  press(...at('21s'));
   expect(screen()).toContain('incomplete at 0:20');
-  press(...at('35s'));
-  expect(screen()).not.toContain('at 0:20');
+  for (const time of ['23s', '35s']) {
+    press(...at(time));
+    expect(screen()).not.toContain('at 0:20');
+  }
   expect(screen()).toContain('1 request failed');
 });
 

@@ -173,6 +173,11 @@ function drawLines(
 /** From a node to the neighbouring cell that is inside the ring. */
 function findWayIn({ x, y }: Point, cells: readonly Point[], ring: Ring): Point {
   const across = Math.sign(ring.x - x);
-  const isOnRing = cells.some((cell) => cell.y === y && cell.x === x + across);
-  return isOnRing ? { x: 0, y: 2 * Math.sign(ring.y - y) } : { x: across, y: 0 };
+  const down = 2 * Math.sign(ring.y - y);
+  const isOnRing = (way: Point) => cells.some((cell) => cell.y === y + way.y && cell.x === x + way.x);
+  const ways = [
+    { x: across, y: 0 },
+    { x: 0, y: down },
+  ];
+  return ways.find((way) => !isOnRing(way)) ?? { x: across, y: down };
 }
