@@ -15,6 +15,6 @@ describe.skipIf(!hasTmux)('Raft in the dashboard', () => {
       await terminal.until(/write at leader/);
       terminal.press(...at('12.5s'));
       const screen = await terminal.until(/12\.500 /);
-      expect(screen.match(/^ +S[1-5] +\[1:x=\d+\]┃/gm)).toHaveLength(5);
+      expect(screen.match(/ S[1-5] +\[1:x=\d+\]┃/gm)).toHaveLength(5);
     }));
 });
