@@ -6,6 +6,7 @@ import { dropText, readableState, valueText } from '../../sim/steps/text.ts';
 import { notTrueText } from '../playback/event-log.ts';
 import type { EventMarker } from '../playback/event-markers.ts';
 import type { LogEntry } from '../playback/log-entry.ts';
+import { describeFaults } from '../story/fault-text.ts';
 
 export class Texts {
   readonly system: System;
@@ -62,7 +63,10 @@ export class Texts {
   marker(marker: EventMarker): string {
     switch (marker.kind) {
       case 'fault':
-        return marker.named ?? marker.label;
+        // Only a label that names its victims is clear by itself.
+        return marker.named !== undefined && marker.detail?.victims !== undefined
+          ? describeFaults([marker], (address) => this.name(address))
+          : (marker.named ?? marker.label);
       case 'violated':
         return marker.meaning === 'allowed' ? `${marker.label} ${notTrueText(marker)}` : `${marker.label} violated`;
       case 'restored':

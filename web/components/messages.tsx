@@ -120,6 +120,7 @@ function drawMessages(
     Object.assign(context, { strokeStyle: ground, lineWidth: 6, lineCap: 'round' }).stroke(path);
     Object.assign(context, { strokeStyle: lost, lineWidth: 2 }).stroke(path);
   }
+  if (page.scene.isRequestDimmed) return;
   for (const label of placeStepLabels(steps, messages, view.layout, tRun)) drawStepLabel(context, label, view, style);
 }
 
