@@ -72,7 +72,11 @@ function chooseLists({ rows }: Size, ui: Ui, view: ViewModel, hasExtras: boolean
     return [...first, 'steps'].map((name) => ({ name, rows: (2 * TALL_LIST_ROWS) / (first.length + 1) }));
   }
   const introduces = ui.introduces && ui.isNew && !ui.large && !hasEvents(view) && !scene.steps?.length;
-  const name = introduces ? 'about' : story === null && scene.steps !== undefined ? 'steps' : 'story';
+  const name = introduces
+    ? 'about'
+    : story === null && (scene.steps !== undefined || scene.detail.length > 0)
+      ? 'steps'
+      : 'story';
   return [{ name, rows: rows < TALL ? LIST_ROWS : rows < ROWS_FOR_TWO_LISTS ? TALL_LIST_ROWS : TALL_LIST_ROWS + 2 }];
 }
 
