@@ -1,11 +1,14 @@
 /** The request that goes on in the background of a story. One that meets the fault shows what it costs. */
-import type { OperationRecord } from '../../sim/index.ts';
+import type { OperationId, OperationRecord } from '../../sim/index.ts';
+import type { LogEntry } from '../playback/log-entry.ts';
 import type { Player } from '../playback/player.ts';
 import { traceRequest } from '../view/request-trace.ts';
 import type { Story } from './storyteller.ts';
 
 /** Each has to be traced through the log. */
 const MAX_CANDIDATES = 6;
+/** The request that a lost message belongs to, if any. Many frames ask for the same one. */
+const victims = new WeakMap<LogEntry, OperationId | undefined>();
 
 /**
  * @param followed the request that the screen would show without a story.
@@ -39,5 +42,6 @@ function findHurtRequest({ sinceUs, subjects }: Story, player: Player, visibleUs
     .sort((a, b) => Number(b.issuer === sender) - Number(a.issuer === sender));
   const meetsFault = (record: OperationRecord) =>
     traceRequest(record, log.entries).some(({ kind, to }) => kind === 'loss' && subjects.includes(to));
-  return candidates.slice(0, MAX_CANDIDATES).find(meetsFault) ?? null;
+  if (!victims.has(loss)) victims.set(loss, candidates.slice(0, MAX_CANDIDATES).find(meetsFault)?.id);
+  return candidates.find(({ id }) => id === victims.get(loss)) ?? null;
 }

@@ -29,7 +29,7 @@ export function Results({ view, size }: PanelProps) {
     [unjudged, [`${counted(unjudged, 'request')} ${NOT_JUDGED}`, MUTED]],
     [
       view.isDemonstration ? 0 : count('right'),
-      [`✓ ${count('right')} of ${counted(view.expectations.length, 'expectation')}`, MUTED],
+      [`✓ ${counted(count('right'), 'expectation')} ${count('right') === 1 ? 'holds' : 'hold'}`, MUTED],
     ],
   ];
   const shown = groups.flatMap(([count, span]) => (count === 0 ? [] : [[span]]));
