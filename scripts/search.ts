@@ -28,8 +28,8 @@ interface Search {
   run(seed: number, folder: string): { readonly passed: boolean; readonly log: string };
 }
 
-/** A hunt's share of the time. With the default, each search has at least one turn. */
-const HUNT_MINUTES = Math.min(1, Number(options.minutes) / 20);
+/** In 20 minutes, each search gets a turn. In much less time, a hunt on a busy host may end no run, and fail. */
+const HUNT_MINUTES = 1;
 
 function runNode(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
   const settings = { env: { ...process.env, ...env, NO_COLOR: '1' }, encoding: 'utf8', maxBuffer: Infinity } as const;
@@ -69,7 +69,7 @@ const hunts = readdirSync('scenarios/hunt')
   .filter((file) => readFileSync(file, 'utf8').includes('# Expect: nothing is found'));
 const all = [...systems.map(testGuarantees), ...hunts.map(hunt)];
 const searches = all.filter(({ name }) => words.length === 0 || words.some((word) => name.includes(word)));
-if (searches.length === 0 || !(HUNT_MINUTES > 0)) {
+if (searches.length === 0 || !(Number(options.minutes) > 0)) {
   console.error(`Expected --minutes above 0, and perhaps words of: ${all.map(({ name }) => name).join(', ')}`);
   process.exit(2);
 }
