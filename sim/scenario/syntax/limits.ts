@@ -8,17 +8,22 @@ export const MAX_YAML_NODES = 100_000;
 export const MAX_DEPTH = 48;
 export const TOO_DEEP = `nested deeper than ${MAX_DEPTH} levels`;
 
-const MAX_KEYS = 10_000;
 /** Far deeper than any valid file, and far from the limit of the stack. */
 const MAX_LEVELS = 200;
 /** For comments and empty lines, which are no values. A value needs about six tokens. */
-const MAX_TOKENS = 10 * MAX_YAML_NODES;
+const TOKENS_PER_VALUE = 10;
 /** No value has more tokens, apart from blank ones. Each further one is an error, which costs as much as a value. */
 const MAX_TOKENS_OF_VALUE = 8;
+/** The head of a recording that Peerscope wrote. It may have any number of moments, so its limit grows with its length. */
+const RECORDED = /^peerscope-recording: \d+\n(?:#.*\n){0,9}engine: /;
+/** Peerscope writes each value on a line of its own, and these lines are longer on average. */
+const CHARACTERS_PER_VALUE = 8;
 
 /** The first limit that the text exceeds, and where; null for none. */
 export function findExcess(text: string): { readonly offset: number; readonly what: string } | null {
-  const counter = new Counter();
+  const counter = new Counter(
+    Math.max(MAX_YAML_NODES, RECORDED.test(text) ? Math.floor(text.length / CHARACTERS_PER_VALUE) : 0),
+  );
   let offset = 0;
   for (const token of new Lexer().lex(text)) {
     // The lexer adds control codes as markers.
@@ -36,49 +41,39 @@ class Counter {
   private tokensOfValue = 0;
   /** The dashes and colons of this line, each of which opens a level. */
   private levelsInLine = 0;
-  /** For each open bracket, the keys in it so far. */
-  private readonly flowKeys: number[] = [];
-  /** The keys so far of each open map without brackets, by their column. */
-  private readonly blockKeys: number[] = [];
-  private column = 0;
-  /** The column of the last token that was not blank. Before a colon, that is the key. */
-  private lastColumn = 0;
+  private openBrackets = 0;
+  private readonly maxValues: number;
+
+  constructor(maxValues: number) {
+    this.maxValues = maxValues;
+  }
 
   /** @returns the limit that this token exceeds, or null. */
   add(token: string): string | null {
     const isBlank = token === '' || ' \t\r\n#'.includes(token[0]);
-    const keys = isBlank ? 0 : this.addSyntax(token);
-    const lineEnd = token.lastIndexOf('\n');
-    if (!isBlank) this.lastColumn = Math.min(this.column, MAX_LEVELS);
-    if (lineEnd >= 0) this.levelsInLine = 0;
-    this.column = lineEnd < 0 ? this.column + token.length : token.length - lineEnd - 1;
+    if (!isBlank) this.addSyntax(token);
+    if (token.includes('\n')) this.levelsInLine = 0;
     this.tokens++;
-    if (this.flowKeys.length + this.levelsInLine > MAX_LEVELS) return TOO_DEEP;
-    if (keys > MAX_KEYS) return `this map has more than ${MAX_KEYS} keys`;
-    if (this.values > MAX_YAML_NODES) return `the file has more than ${MAX_YAML_NODES} values`;
-    return this.tokens > MAX_TOKENS ? `the file has more than ${MAX_TOKENS} YAML tokens` : null;
+    if (this.openBrackets + this.levelsInLine > MAX_LEVELS) return TOO_DEEP;
+    if (this.values > this.maxValues) return `the file has more than ${this.maxValues} values`;
+    const maxTokens = TOKENS_PER_VALUE * this.maxValues;
+    return this.tokens > maxTokens ? `the file has more than ${maxTokens} YAML tokens` : null;
   }
 
-  /** @returns for a colon, the keys of its map so far; otherwise 0. */
-  private addSyntax(token: string): number {
-    const { flowKeys } = this;
-    const isInFlow = flowKeys.length > 0;
+  private addSyntax(token: string): void {
+    const isInFlow = this.openBrackets > 0;
     if (isInFlow && (token === ']' || token === '}')) {
-      flowKeys.pop();
-      return 0;
+      this.openBrackets--;
+      // No value has followed the last bracket or comma, as in `{}`.
+      if (this.tokensOfValue === 0) this.values--;
+      this.tokensOfValue = 1;
+      return;
     }
     const opensFlow = token === '[' || token === '{';
     const opensBlock = !isInFlow && (token === '-' || token === '?' || token === ':');
-    if (opensFlow) flowKeys.push(0);
+    if (opensFlow) this.openBrackets++;
     if (opensBlock) this.levelsInLine++;
     this.tokensOfValue = opensFlow || opensBlock || token === ',' ? 0 : this.tokensOfValue + 1;
     if (this.tokensOfValue === 0 || this.tokensOfValue > MAX_TOKENS_OF_VALUE) this.values++;
-    // A dash ends the map of the item before it.
-    if (token === '-') this.blockKeys.splice(this.column + 1);
-    if (token !== ':') return 0;
-    const [counts, index] = isInFlow ? [flowKeys, flowKeys.length - 1] : [this.blockKeys, this.lastColumn];
-    counts.splice(index + 1);
-    counts[index] = (counts[index] ?? 0) + 1;
-    return counts[index];
   }
 }
