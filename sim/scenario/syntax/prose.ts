@@ -104,6 +104,11 @@ export function findChangedTexts(text: string, file: string): readonly Problem[]
   return found;
 }
 
+const CUT = 'YAML reads the rest of this line as a comment, so the text ends here';
+
+/** Whether this warning is about prose whose end exists only as a comment. */
+export const isCutProse = ({ path, expected }: Problem) => expected === CUT && isProseKey(path);
+
 interface Change {
   readonly offset: number;
   readonly what: string;
@@ -129,8 +134,7 @@ function findComment(text: string, key: Scalar, { type, range }: Scalar): Change
       ? isClose || isGlued
       : isClose && /^#\d/.test(comment) && /^\p{L}/u.test(text[start]);
   if (!isSuspect || isAligned(text, offset, isGlued)) return null;
-  const what = 'YAML reads the rest of this line as a comment, so the text ends here';
-  return { offset, what, prose: text.slice(start, end + whole.length) };
+  return { offset, what: CUT, prose: text.slice(start, end + whole.length) };
 }
 
 const columnOf = (text: string, offset: number) => offset - text.lastIndexOf('\n', offset) - 1;

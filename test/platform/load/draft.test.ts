@@ -116,9 +116,23 @@ test('--set warns of a title that is cut', async () => {
   expect((await sim(['a.yaml', '--set', 'title=Peer #1'], { env })).err).toMatch(/--set title: .*"Peer #1"/s);
 });
 
-test('a rewrite prints the part of a note that it drops', async () => {
-  writeFiles(folder, { 'a.recording': writeDraft(FEW).replace(/\[.*/, '\n- bookmark: A\n  note: Finger #1 of 3') });
-  expect((await run('replay --rewrite a.recording')).err).toContain('note: "Finger #1 of 3"');
+test.each(['note: Finger #1 of 3', 'note: the # of hops', 'ask: #1 or #2?'])(
+  'a rewrite leaves a draft with `%s` as it is, and shows the quoted form',
+  async (line) => {
+    const text = writeDraft(FEW).replace(/\[.*/, `\n- bookmark: A\n  ${line}`);
+    writeFiles(folder, { 'a.recording': text });
+    const { code, err } = await run('replay --rewrite a.recording');
+    expect([code, textOf('a.recording')]).toEqual([2, text]);
+    expect(err).toContain(`${line.replace(': ', ': "')}"`);
+    expect(err).toMatch(/a\.recording:\d+:\d+: not rewritten/);
+  },
+);
+
+test('a draft with aligned comments is rewritten', async () => {
+  const moments = '\n- bookmark: A      # first\n  note: Two peers. # slowly';
+  writeFiles(folder, { 'a.recording': writeDraft(FEW).replace(/\[.*/, moments) });
+  expect((await run('replay --rewrite a.recording')).code).toBe(0);
+  expect((await load()).moments).toMatchObject([{ title: 'A', note: 'Two peers.' }]);
 });
 
 test('a title that looks like a number keeps its digits', async () => {
