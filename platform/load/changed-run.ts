@@ -1,18 +1,24 @@
 /** With `--set` or `--seed`, a recording stands for a scenario: its own, with the injections in the script. */
 import { basename } from 'node:path';
+import packageJson from '../../package.json' with { type: 'json' };
 import { TRUNK } from '../../session/playback/timeline.ts';
 import { branchScenario } from '../../session/recording/branch-scenario.ts';
+import { moveStops } from '../../session/recording/draft-stops.ts';
 import { readCues } from '../../session/recording/parts.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { describeUnusedParts } from '../../sim/recording/lecture.ts';
 import { explainRecordedOnly } from '../../sim/recording/outputs.ts';
+import { BY_TIME, recordRun } from '../../sim/recording/recorder.ts';
+import { bookmarksOf, type Recording } from '../../sim/recording/recording.ts';
 import type { Action, Plan } from '../../sim/scenario/plan.ts';
 import { InputError } from '../process/errors.ts';
+import { withRunErrors } from '../process/run-errors.ts';
 import type { LoadContext } from './context.ts';
 import { loadPlayableRecording } from './recording.ts';
 
 /**
- * The bookmarks, the title and the scenario's head describe the recorded run, so none of them is kept.
+ * The title, the scenario's head and the bookmarks describe the recorded run, so none of them is kept,
+ * except the `stops`: the bookmarks that name a recovery.
  * @param changes are only named here; the caller applies them.
  */
 export async function loadChangedRun(file: string, changes: readonly string[], context: LoadContext) {
@@ -33,7 +39,34 @@ export async function loadChangedRun(file: string, changes: readonly string[], c
   const body = branchScenario(recording.scenario.text, { ...TRUNK, injections }, edits);
   const shows = `this is not the recorded run. It repeats ${basename(file)} with ${changes.join(', ')}.`;
   const text = `# Shows: ${escapeLine(shows)}\n${body.replace(/^(?:(?:#.*)?\n)+/, '')}`;
-  return { text, systems: new Map([[plan.system.name, plan.system]]), code };
+  const stops = bookmarksOf(recording).filter(({ at }) => at !== undefined);
+  return { text, systems: new Map([[plan.system.name, plan.system]]), code, stops, speed: recording.lecture?.speed };
+}
+
+interface ChangedSource extends Pick<Recording, 'overrides'> {
+  readonly path: string;
+  readonly plan: Plan;
+  readonly portable: Recording['scenario'];
+  readonly limitUs: number;
+}
+
+/** The changed run as a lecture that pauses at these stops; null if it has none of their recoveries. */
+export function recordStops(
+  { stops, speed }: Pick<Awaited<ReturnType<typeof loadChangedRun>>, 'stops' | 'speed'>,
+  { path, plan, portable, overrides, limitUs }: ChangedSource,
+  { warn }: LoadContext,
+): Recording | null {
+  return withRunErrors({ seed: plan.seed }, path, () => {
+    const moved = moveStops(stops, plan, limitUs);
+    for (const { title, at } of stops.filter((_, index) => moved[index] === null))
+      warn?.(`note: ${escapeLine(`${path}: the bookmark "${title}" is left out: this run shows no ${at}`)}\n`);
+    const cues = moved.filter((each) => each !== null).sort((a, b) => a.us - b.us);
+    if (cues.length === 0) return null;
+    const origin = { engine: packageJson.version, scenario: portable, seed: plan.seed, overrides };
+    const how = limitUs < plan.durationUs ? 'stopped' : 'complete';
+    const recording = recordRun(plan, origin, cues, { event: BY_TIME, us: limitUs }, how);
+    return { ...recording, lecture: { startUs: 0, speed, earlier: [], later: [] } };
+  });
 }
 
 /** For a scenario that runs with other settings or seeds than those of its file. */

@@ -40,7 +40,9 @@ type PageControl = Pace & { readonly signal?: AbortSignal; readonly onProgress?:
 const MAX_EVENTS = 1_000_000;
 
 async function scenarioRun(source: Source, pace: Pace): Promise<RunData> {
-  const { plan, portable, seed, overrides } = source;
+  const { plan, portable, seed, overrides, path: file, code } = source;
+  const recording = source.recordLecture?.();
+  if (recording) return recordingRun({ file, recording, plan, scenario: source, code }, pace);
   if (listHostedCode(plan.system).length > 0) return hostedRunData(source, pace);
   const event = (await findOpening(new Player(plan), pace.turn, MAX_EVENTS))?.event ?? null;
   return runData(portable, { seed: seed ?? null, overrides, event });

@@ -4,7 +4,7 @@
  */
 import { formatDuration, type Plan } from '../../sim/index.ts';
 import { isLecture, listBranches } from '../../sim/recording/lecture.ts';
-import { BY_TIME, findSlackUs, recordAgain } from '../../sim/recording/recorder.ts';
+import { BY_TIME, type Cue, findSlackUs, recordAgain } from '../../sim/recording/recorder.ts';
 import { type Bookmark, parseRecovery, type RecordedEntry, type Recording } from '../../sim/recording/recording.ts';
 import type { RecordingProblem } from '../../sim/recording/source-location.ts';
 import { explainNoBranches } from '../playback/branch-actions.ts';
@@ -52,17 +52,38 @@ function placeInBranch(
   return moments;
 }
 
+/**
+ * Moves bookmarks that name a recovery to another run, whose faults are all in its plan.
+ * @returns for each one its cue, or null if that run has no such recovery.
+ */
+export function moveStops(stops: readonly Bookmark[], plan: Plan, limitUs: number): readonly (Cue | null)[] {
+  const run = narrate(null, plan);
+  return stops.map(({ title, at, note, ask, look, panel, hide, showsSteps }) => {
+    const us = findRecoveryUs(run, parseRecovery(at) ?? 0);
+    if (run === null || typeof us === 'string' || us > limitUs) return null;
+    run.player.goToTime(us);
+    run.player.finishSeek();
+    // The other run may lack that process. It may also have other right answers, so no choices are kept.
+    const exists = look !== null && run.player.simulation.world.named(look) !== undefined;
+    return {
+      event: BY_TIME,
+      us,
+      remark: { title, at, note, ask, look: exists ? look : null, panel, hide, showsSteps },
+    };
+  });
+}
+
 interface NarratedRun {
   readonly player: Player;
   readonly list: StepList;
 }
 
 /** Null for a run that has no steps in the dashboard either. */
-function narrate(past: Recording, plan: Plan): NarratedRun | null {
+function narrate(past: Recording | null, plan: Plan): NarratedRun | null {
   if (explainNoBranches(plan) !== null) return null;
   const player = new Player(plan);
   if (player.simulation.world.size > MAX_SCOUTED_NODES) return null;
-  if (past.moments.some(({ kind }) => kind === 'injection')) {
+  if (past?.moments.some(({ kind }) => kind === 'injection')) {
     // Only their positions matter here. Wrong names are reported later.
     const moments = past.moments.map((each) =>
       each.kind === 'bookmark' ? { ...each, look: null, choices: null } : each,

@@ -68,6 +68,38 @@ test('a rewritten file finds the recovery again after a change of a setting', as
   expect(bookmarksOf(await load())).toMatchObject([{ at: 'recovery', us: later }]);
 });
 
+const replay = (...args: string[]) => sim(['replay', 'a.recording', ...args], { env, systems });
+
+/** The bookmarks of the changed run, from its own recording. */
+async function change(...args: string[]) {
+  const { code, err } = await replay(...args, '--quiet', '--record', 'b.recording', '--force');
+  const { recording } = await loadPlayableRecording('b.recording', { env, systems: async () => systems });
+  return { code, err, bookmarks: bookmarksOf(recording) };
+}
+
+test.each([
+  ['a draft', false],
+  ['a rewritten recording', true],
+])('--set moves the recovery of %s, and drops a stop at a time', async (_, isRewritten) => {
+  writeDraft(ring(''), [stop('1s'), `inject: crash, at: 2s, ${CRASH}`, `${stop('recovery')}, note: Whole, look: 9`]);
+  if (isRewritten) await replay('--rewrite');
+  const { bookmarks } = await change('--set', 'config.stabilize=3s');
+  expect(bookmarks).toMatchObject([{ at: 'recovery', us: watchEndings(SLOW)[0], note: 'Whole', look: '9' }]);
+});
+
+test('--seed moves it too, and a process that the changed run lacks is no error', async () => {
+  writeDraft(ring(FIRST), [`${stop('recovery')}, look: 13`]);
+  const [us] = watchEndings(ring(FIRST).replace('13]', '14]').replace('{', '{ seed: 7,'));
+  const { bookmarks } = await change('--seed', '7', '--set', 'config.ids=[1, 5, 9, 14]');
+  expect(bookmarks).toMatchObject([{ us, look: null }]);
+});
+
+test('a changed run without the recovery drops the bookmark with a note', async () => {
+  writeDraft(ring(FIRST), [stop('recovery')]);
+  const err = expect.stringContaining('the bookmark "A" is left out');
+  expect(await change('--set', 'faults=[]')).toEqual({ code: 0, err, bookmarks: [] });
+});
+
 test('the fault may be an injection, and an entry without a time follows the recovery', async () => {
   const moments = [`inject: crash, at: 2s, ${CRASH}`, stop('recovery'), `inject: b, ${CRASH.replace('5', '9')}`];
   expect(await place(ring(''), ...moments)).toEqual([2e6, first, first]);
