@@ -106,8 +106,11 @@ export function findChangedTexts(text: string, file: string): readonly Problem[]
 
 const CUT = 'YAML reads the rest of this line as a comment, so the text ends here';
 
-/** Whether this warning is about prose whose end exists only as a comment. */
-export const isCutProse = ({ path, expected }: Problem) => expected === CUT && isProseKey(path);
+/** Whether this warning is about prose that surely goes on after its `#`, as in `Finger #1`. A real comment has a space there. */
+export function isCutProse({ path, expected, line, column }: Problem, text: string): boolean {
+  if (expected !== CUT || !isProseKey(path) || line === null || column === null) return false;
+  return /^#[^\s#]/.test(text.split('\n')[line - 1].slice(column - 1));
+}
 
 interface Change {
   readonly offset: number;

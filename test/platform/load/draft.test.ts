@@ -116,7 +116,7 @@ test('--set warns of a title that is cut', async () => {
   expect((await sim(['a.yaml', '--set', 'title=Peer #1'], { env })).err).toMatch(/--set title: .*"Peer #1"/s);
 });
 
-test.each(['note: Finger #1 of 3', 'note: the # of hops', 'ask: #1 or #2?'])(
+test.each(['note: Finger #1 of 3', 'ask: #1 or #2?'])(
   'a rewrite leaves a draft with `%s` as it is, and shows the quoted form',
   async (line) => {
     const text = writeDraft(FEW).replace(/\[.*/, `\n- bookmark: A\n  ${line}`);
@@ -127,6 +127,14 @@ test.each(['note: Finger #1 of 3', 'note: the # of hops', 'ask: #1 or #2?'])(
     expect(err).toMatch(/a\.recording:\d+:\d+: not rewritten/);
   },
 );
+
+test('a rewrite drops what may be a real comment, and prints its whole line', async () => {
+  writeFiles(folder, { 'a.recording': writeDraft(FEW).replace(/\[.*/, '\n- bookmark: A\n  note: the # of hops') });
+  expect(await run('replay --rewrite a.recording')).toMatchObject({
+    code: 0,
+    err: expect.stringContaining('note: "the # of hops"'),
+  });
+});
 
 test('a draft with aligned comments is rewritten', async () => {
   const moments = '\n- bookmark: A      # first\n  note: Two peers. # slowly';

@@ -150,7 +150,7 @@ test.prop([anyRun], { numRuns: isFull ? 150 : 12, examples, endOnFailure: true }
       'faults=',
       FAULTS[fault](SERVERS[system]),
       'duration=42s',
-    'cool-down=0s',
+      'cool-down=0s',
       'expect=',
       'measure=',
       `seed=${seed}`,
