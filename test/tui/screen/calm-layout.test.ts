@@ -72,7 +72,7 @@ test('a notice expires while the run plays, and a branch offers its comparison',
   const { press, screen, clock } = openScenario('start/chord', { size: SMALL });
   const footer = () => screen().trimEnd().split('\n').at(-1);
   press('space', 'x', 'c', 'n', '3', 'enter');
-  expect(footer()).toContain('branch 1');
+  expect(footer()).toMatch(/branch 1.*c compare/);
   for (let seconds = 0; seconds < 10; seconds++) clock.pass(1000);
   expect(footer()).not.toContain('branch 1');
   expect(footer()).toContain('c compare');
