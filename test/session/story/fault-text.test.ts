@@ -11,6 +11,7 @@ test.each([
   ['pause: [n1, n2, n3]', 'n1, n2 and n3 were paused'],
   ['isolate: any 1', /^n\d was isolated$/],
   ['partition: [any 50%, rest]', 'the network was partitioned'],
+  ['crash: { nodes: n1, when: unsaved }', /^crash n1/],
   ['join: 2', 'n8 and n9 joined'],
   ['leave: n4', 'n4 left'],
 ])('the list of events tells "%s" as "%s"', (fault, sentence) => {

@@ -72,7 +72,7 @@ test('each thing is told once, in order', () => {
     9: reply 0 1 #11 from #10 at 150000 echoed
     input 0 reply
     10: action -1 -1 #1 from #-1 at 0
-    action ["crash 1, restart after 10us",1,false,true,null,{"kind":"crash","target":"1"}]
+    action ["crash 1, restart after 10us",1,false,true,null,{"kind":"crash","target":"1","hit":[1]}]
     property ["all are up",false,"peer-1 is not"]
     11: action -1 -1 #2 from #-1 at 0
     action ["partition 0 from 1 for 5us",0,true,true,null,{"kind":"partition"}]
