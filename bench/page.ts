@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
-import { serve } from '../cli/site/serve.ts';
+import { serve } from '../extensions/web/cli/serve.ts';
 import { launch } from '../scripts/browser.ts';
 import { execute, ROOT } from './installation.ts';
 import type { Sample, Setup } from './measure.ts';

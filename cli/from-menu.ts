@@ -1,9 +1,9 @@
 /** Without a scenario, the user chooses the command in a menu: a run, a lesson, or the web UI. */
 
-import { withOwnSystems } from '../platform/load/own-systems.ts';
-import { findFreeName } from '../platform/load/starters.ts';
-import { InputError } from '../platform/process/errors.ts';
-import { commandName } from '../platform/process/user.ts';
+import { withOwnSystems } from '../loader/own-systems.ts';
+import { InputError } from '../loader/process/errors.ts';
+import { commandName } from '../loader/process/user.ts';
+import { findFreeName } from '../loader/starters.ts';
 import type { RunOptions } from './commands/running.ts';
 import { DEFAULT_PORT } from './commands/tools.ts';
 import { run } from './run/run.ts';
@@ -16,7 +16,8 @@ export async function runFromMenu(options: RunOptions, shell: Shell): Promise<Ex
     throw new InputError(`Which scenario?\n  hint: ${commandName(shell.env)} list shows them`);
   const choice = await (await import('./list/menu.ts')).menu(color, shell);
   if (choice === null) return EXIT.ok;
-  if (choice.kind === 'web') return (await import('./site/web.ts')).web(undefined, { port: DEFAULT_PORT }, shell);
+  if (choice.kind === 'web')
+    return (await import('../extensions/web/cli/web.ts')).web(undefined, { port: DEFAULT_PORT }, shell);
   if (choice.kind === 'starter') {
     const { newScenario } = await import('./new/new-scenario.ts');
     return newScenario(findFreeName(choice.system, shell.env), choice.system, shell);

@@ -1,6 +1,6 @@
 /** The entry of the `peerscope` command. */
 
-import { isMemoryScarce, onOutOfMemory } from '../platform/process/memory.ts';
+import { isMemoryScarce, onOutOfMemory } from '../loader/process/memory.ts';
 import { reportError, runProgram } from './program.ts';
 import { processShell } from './shell/shell.ts';
 import { optimizeFully, restoreV8, tuneV8, tuneV8For } from './shell/v8.ts';

@@ -6,13 +6,13 @@
  */
 import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { loadModule } from '../real/hosted/javascript/index.ts';
-import { moduleRole } from '../real/hosted/module/role.ts';
+import { loadModule } from '../extensions/hosted/javascript/index.ts';
+import { moduleRole } from '../extensions/hosted/module/role.ts';
 import type { Role } from '../sim/contract/system.ts';
 
-export type { Host, HostStorage, HostTypes, RequestError, RequestOptions } from '../real/hosted/module/host.ts';
-export type { ModuleState } from '../real/hosted/module/machine.ts';
-export type { SystemTypes, WithKind } from '../real/hosted/module/role.ts';
+export type { Host, HostStorage, HostTypes, RequestError, RequestOptions } from '../extensions/hosted/module/host.ts';
+export type { ModuleState } from '../extensions/hosted/module/machine.ts';
+export type { SystemTypes, WithKind } from '../extensions/hosted/module/role.ts';
 
 /**
  * A role that runs a module. Each node has its own copy of the module, and of all that it imports.

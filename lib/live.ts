@@ -1,2 +1,2 @@
 /** `peerscope/live`: runs one process of a system on real sockets, inside your own program. */
-export { type LiveProcess, type ServeOptions, serve } from '../real/live/serve.ts';
+export { type LiveProcess, type ServeOptions, serve } from '../extensions/live/serve.ts';

@@ -4,20 +4,7 @@ import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { cruise } from 'dependency-cruiser';
 
-const FOLDERS = [
-  'sim',
-  'protocols',
-  'real',
-  'lib',
-  'session',
-  'platform',
-  'cli',
-  'tui',
-  'web',
-  'test',
-  'bench',
-  'scripts',
-];
+const FOLDERS = ['sim', 'protocols', 'extensions', 'lib', 'player', 'loader', 'cli', 'tui', 'test', 'bench', 'scripts'];
 
 const { default: settings } = await import(pathToFileURL('.dependency-cruiser.mjs').href);
 const { options, ...ruleSet } = settings;

@@ -9,8 +9,8 @@ import { basename } from 'node:path';
 import { runProgram } from '../cli/program.ts';
 import { EXIT, type ExitCode } from '../cli/shell/exit-code.ts';
 import { processShell } from '../cli/shell/shell.ts';
-import { defaultFolder } from '../cli/study/folder.ts';
 import { table } from '../cli/text/layout.ts';
+import { defaultFolder } from '../extensions/study/cli/folder.ts';
 import { groupBy } from '../sim/base/collections.ts';
 
 const FOLDER = 'scenarios/studies/papers';

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 
 /** Matches the path of a file that the bundle may contain. */
-const SOURCE = /^(?:cli|lib|platform|protocols|real|scripts|session|sim|tui|web)[\\/]/;
+const SOURCE = /^(?:cli|extensions|lib|loader|player|protocols|scripts|sim|tui)[\\/]/;
 
 /**
  * The folder of an up-to-date bundle, which this makes if there is none. Null if the selected tests may need the

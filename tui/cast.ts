@@ -4,9 +4,9 @@
  * same bytes. The run's markers become chapters.
  */
 
-import type { Clock } from '../session/clock.ts';
-import { isChapter } from '../session/playback/event-markers.ts';
-import type { Session } from '../session/session.ts';
+import type { Clock } from '../player/clock.ts';
+import { isChapter } from '../player/playback/event-markers.ts';
+import type { Session } from '../player/session.ts';
 import { Controls, type ControlsOptions } from './controls.ts';
 import { renderFrame } from './frame.tsx';
 import type { ScriptStep } from './keys/script.ts';

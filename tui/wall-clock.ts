@@ -1,4 +1,4 @@
-import type { Clock } from '../session/clock.ts';
+import type { Clock } from '../player/clock.ts';
 
 /** The machine's own clock, with the timers of Node. */
 export const wallClock: Clock = {

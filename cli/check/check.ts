@@ -1,7 +1,7 @@
 /** Explores a small scenario exhaustively, and prints the shortest path to a violation. */
 
-import { loadSource } from '../../platform/load/load.ts';
-import { InputError, invalidOption, toInputError } from '../../platform/process/errors.ts';
+import { loadSource } from '../../loader/load.ts';
+import { InputError, invalidOption, toInputError } from '../../loader/process/errors.ts';
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { formatFlowWithin } from '../../sim/base/flow-style.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';

@@ -4,7 +4,7 @@
  * from here.
  */
 import type { Command, CommandUnknownOpts } from '@commander-js/extra-typings';
-import { commandName } from '../../platform/process/user.ts';
+import { commandName } from '../../loader/process/user.ts';
 import type { Shell } from '../shell/shell.ts';
 
 interface CommandHelp {

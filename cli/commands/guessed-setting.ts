@@ -1,8 +1,8 @@
 /** Finds the `--set` for a flag that names a key of the scenario. The paths come from the schema of its system. */
-import type { LoadContext } from '../../platform/load/context.ts';
-import { loadSource } from '../../platform/load/load.ts';
-import { toRawScenario } from '../../platform/load/raw-scenario.ts';
-import { InputError } from '../../platform/process/errors.ts';
+import type { LoadContext } from '../../loader/context.ts';
+import { loadSource } from '../../loader/load.ts';
+import { InputError } from '../../loader/process/errors.ts';
+import { toRawScenario } from '../../loader/raw-scenario.ts';
 import { fieldsOf, type Schema, schemasAt } from '../../sim/scenario/errors/fields.ts';
 import { scenarioSchema } from '../../sim/scenario/language/scenario.ts';
 import { MISSPELT, SAME, SYNONYM, similarity } from '../../sim/scenario/recovery/similarity.ts';

@@ -3,8 +3,8 @@
  * typed, the lines of each `.npmrc`, and some defaults. This file finds the typed flags among them.
  */
 import { readFileSync } from 'node:fs';
-import { orNull } from '../../platform/process/errors.ts';
-import type { Env } from '../../platform/process/user.ts';
+import { orNull } from '../../loader/process/errors.ts';
+import type { Env } from '../../loader/process/user.ts';
 
 /** How the names of the usual settings of npm and node-gyp begin. Any other name costs a warning. */
 const NPM_SETTINGS = `allow arch audit auth before bin-links ca cache cafile color devdir disturl engine fetch

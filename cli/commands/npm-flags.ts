@@ -6,7 +6,7 @@
 
 import { statSync } from 'node:fs';
 import type { CommandUnknownOpts, Option } from '@commander-js/extra-typings';
-import { InputError, orNull } from '../../platform/process/errors.ts';
+import { InputError, orNull } from '../../loader/process/errors.ts';
 import {
   type Env,
   isInProject,
@@ -14,7 +14,7 @@ import {
   isWindows,
   npmName,
   resolveUserPath,
-} from '../../platform/process/user.ts';
+} from '../../loader/process/user.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { Shell } from '../shell/shell.ts';
 import { formatWords, HEADLESS, isGuess, refuseGuessedFlags, UNKNOWN_VALUE } from './guessed-flags.ts';
@@ -79,7 +79,7 @@ function mayTakeFlags(env: Env): boolean {
 }
 
 async function parseLine(args: readonly string[], program: CommandUnknownOpts, env: Env): Promise<Line> {
-  const { resolveLesson, resolveScenario } = await import('../../platform/load/find.ts');
+  const { resolveLesson, resolveScenario } = await import('../../loader/find.ts');
   const isInput = (word: string, command: CommandUnknownOpts) => {
     const file = resolveLesson(orNull(() => resolveScenario(word, env)) ?? word, env);
     const found = orNull(() => statSync(resolveUserPath(file, env)));

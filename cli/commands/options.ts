@@ -1,6 +1,6 @@
 /** The options that several commands have, and the values of options. */
 import { Option } from '@commander-js/extra-typings';
-import { invalidOption } from '../../platform/process/errors.ts';
+import { invalidOption } from '../../loader/process/errors.ts';
 
 /** For an option that may be given several times. */
 export const collect = (value: string, previous: readonly string[] | undefined): readonly string[] => [

@@ -1,6 +1,6 @@
 /** The commands that list or write files: for browsers, editors, other tools and new projects. */
 import { Option } from '@commander-js/extra-typings';
-import { STARTERS, type StarterName } from '../../platform/load/starters.ts';
+import { STARTERS, type StarterName } from '../../loader/starters.ts';
 import type { AddCommand, OptionsOf } from './command.ts';
 import { FORCE, NO_COLOR, renamedOption, SEED, SET } from './options.ts';
 

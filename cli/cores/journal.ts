@@ -9,9 +9,9 @@
 
 import { appendFileSync, closeSync, mkdirSync, openSync, readSync, statSync, truncateSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { parseJsonLine } from '../../platform/load/read.ts';
-import { tryOrExplain } from '../../platform/process/errors.ts';
-import { resolveUserPath } from '../../platform/process/user.ts';
+import { tryOrExplain } from '../../loader/process/errors.ts';
+import { resolveUserPath } from '../../loader/process/user.ts';
+import { parseJsonLine } from '../../loader/read.ts';
 import { detectEncoding } from '../../sim/files/text.ts';
 import { writeAtomically } from '../files/write.ts';
 import type { Shell } from '../shell/shell.ts';

@@ -1,7 +1,7 @@
 /** The code that a user's systems depend on, for its hash. It is only read, so it may use all of Node. */
 import { basename } from 'node:path';
 import { stop } from 'esbuild';
-import { readImportedFiles } from '../../platform/typescript/bundler.ts';
+import { readImportedFiles } from '../../loader/typescript/bundler.ts';
 
 /** The names and texts of the module and of all that it imports. They are the same in any folder. */
 export async function readOwnSources(entry: string): Promise<readonly string[]> {

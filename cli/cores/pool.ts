@@ -6,7 +6,7 @@
 
 import { availableParallelism } from 'node:os';
 import { Piscina } from 'piscina';
-import { InputError } from '../../platform/process/errors.ts';
+import { InputError } from '../../loader/process/errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { parseInteger } from '../commands/options.ts';
 import { MODULE_OPTIONS } from '../shell/modules.ts';

@@ -1,9 +1,9 @@
 /** `diff --against`: runs a scenario with an earlier version and with this one, and compares them. */
 
-import { loadSource, type Source } from '../../platform/load/load.ts';
-import { isRecording } from '../../platform/load/read-recording.ts';
-import { InputError, tryOrExplain } from '../../platform/process/errors.ts';
-import { withRunErrors } from '../../platform/process/run-errors.ts';
+import { loadSource, type Source } from '../../loader/load.ts';
+import { InputError, tryOrExplain } from '../../loader/process/errors.ts';
+import { withRunErrors } from '../../loader/process/run-errors.ts';
+import { isRecording } from '../../loader/read-recording.ts';
 import { indices } from '../../sim/base/collections.ts';
 import { formatDuration, Simulation } from '../../sim/index.ts';
 import { type RunMetadata, reportOf } from '../../sim/report/report.ts';

@@ -2,9 +2,9 @@
 import { execFileSync } from 'node:child_process';
 import { posix } from 'node:path';
 import { type BuildFailure, build, type Plugin } from 'esbuild';
-import { InputError, invalidOption } from '../../platform/process/errors.ts';
-import { importExternal } from '../../platform/process/import-external.ts';
-import { PROJECT } from '../../platform/process/installation.ts';
+import { InputError, invalidOption } from '../../loader/process/errors.ts';
+import { importExternal } from '../../loader/process/import-external.ts';
+import { PROJECT } from '../../loader/process/installation.ts';
 import type { Simulation, System } from '../../sim/index.ts';
 import type { reportOf } from '../../sim/report/report.ts';
 import type { formatProblems, loadScenario } from '../../sim/scenario/load.ts';

@@ -1,5 +1,5 @@
 import { closeSync, ftruncateSync, openSync, rmSync, writeSync } from 'node:fs';
-import { describeError, describeWriteFailure, InputError } from '../../platform/process/errors.ts';
+import { describeError, describeWriteFailure, InputError } from '../../loader/process/errors.ts';
 import type { IncompleteFile } from './incomplete.ts';
 import { type OutputTarget, parseDescriptor } from './outputs.ts';
 import { commitTempFile, createTempFile } from './write.ts';

@@ -3,7 +3,7 @@ import { lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { orNull } from '../../platform/process/errors.ts';
+import { orNull } from '../../loader/process/errors.ts';
 
 const LOCK = '.peerscope-lock';
 const POLL_MS = 50;

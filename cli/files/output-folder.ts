@@ -5,9 +5,9 @@
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync } from 'node:fs';
-import { InputError, tryOrExplain } from '../../platform/process/errors.ts';
-import { portableJoin } from '../../platform/process/paths.ts';
-import { resolveUserPath } from '../../platform/process/user.ts';
+import { InputError, tryOrExplain } from '../../loader/process/errors.ts';
+import { portableJoin } from '../../loader/process/paths.ts';
+import { resolveUserPath } from '../../loader/process/user.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { tryWrite } from '../cores/journal.ts';
 import type { Shell } from '../shell/shell.ts';

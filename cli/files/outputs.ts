@@ -5,8 +5,8 @@
  */
 import { accessSync, constants, lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
-import { describeWriteFailure, InputError, orNull, tryOrExplain } from '../../platform/process/errors.ts';
-import { resolveUserPath } from '../../platform/process/user.ts';
+import { describeWriteFailure, InputError, orNull, tryOrExplain } from '../../loader/process/errors.ts';
+import { resolveUserPath } from '../../loader/process/user.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { Shell } from '../shell/shell.ts';
 import { ask } from '../shell/terminal.ts';

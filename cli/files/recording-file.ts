@@ -1,6 +1,6 @@
 /** Writes recordings. Each write replaces the whole file at once, so it is always valid. */
 import { rmSync } from 'node:fs';
-import { describeWriteFailure, InputError, tryOrExplain } from '../../platform/process/errors.ts';
+import { describeWriteFailure, InputError, tryOrExplain } from '../../loader/process/errors.ts';
 import type { Recording, RecordingEnd } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import type { Shell } from '../shell/shell.ts';

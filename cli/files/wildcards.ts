@@ -1,9 +1,9 @@
 /** Expands `*` and `?` in the names of files, since the shells of Windows leave that to the program. */
 import { existsSync, readdirSync } from 'node:fs';
 import { sep } from 'node:path';
-import { orNull } from '../../platform/process/errors.ts';
-import { portableJoin } from '../../platform/process/paths.ts';
-import { resolveUserPath } from '../../platform/process/user.ts';
+import { orNull } from '../../loader/process/errors.ts';
+import { portableJoin } from '../../loader/process/paths.ts';
+import { resolveUserPath } from '../../loader/process/user.ts';
 import type { Shell } from '../shell/shell.ts';
 
 /** The matching paths in alphabetical order. As in a POSIX shell, a pattern without a match stays as it is. */

@@ -3,11 +3,11 @@
  * result of a seed.
  */
 import { mkdirSync, statSync } from 'node:fs';
+import { describeError, InputError, orNull } from '../../loader/process/errors.ts';
+import { portableJoin } from '../../loader/process/paths.ts';
+import { resolveUserPath } from '../../loader/process/user.ts';
+import { listFolder } from '../../loader/read.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import { listFolder } from '../../platform/load/read.ts';
-import { describeError, InputError, orNull } from '../../platform/process/errors.ts';
-import { portableJoin } from '../../platform/process/paths.ts';
-import { resolveUserPath } from '../../platform/process/user.ts';
 import type { SeedResult } from '../../sim/tools/hunt/counterexamples.ts';
 import { Journal, readJournal, toJsonLine } from '../cores/journal.ts';
 import { writeNew } from '../files/write.ts';

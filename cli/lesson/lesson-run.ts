@@ -3,11 +3,11 @@
  * process.
  */
 
+import { Highlights } from '../../player/lesson/highlights.ts';
 import { escapeDeep, escapeLine } from '../../sim/base/escape.ts';
 import { formatFlowWithin } from '../../sim/base/flow-style.ts';
 import { counted } from '../../sim/base/format.ts';
 import { formatDuration, type Plan, type Simulation } from '../../sim/index.ts';
-import { Highlights } from '../../sim/lesson/highlights.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { readableState, textContextOf } from '../../sim/steps/text.ts';

@@ -2,14 +2,10 @@
  * A lesson in line mode, without the dashboard: prints each step, and reads answers line by line.
  */
 import { createInterface } from 'node:readline';
-import { Figures } from '../../session/lesson/figure.ts';
-import { figureLines } from '../../session/lesson/figure-text.ts';
-import { openSession } from '../../session/session.ts';
-import { escapeDeep, escapeText } from '../../sim/base/escape.ts';
-import { formatTitle } from '../../sim/base/format.ts';
-import { formatDuration, type Plan } from '../../sim/index.ts';
-import { formatSettingValue } from '../../sim/lesson/exercise.ts';
-import { describeGoal, runAttemptToEnd } from '../../sim/lesson/exercise-runs.ts';
+import { formatSettingValue } from '../../player/lesson/exercise.ts';
+import { describeGoal, runAttemptToEnd } from '../../player/lesson/exercise-runs.ts';
+import { Figures } from '../../player/lesson/figure.ts';
+import { figureLines } from '../../player/lesson/figure-text.ts';
 import {
   actionForLetter,
   currentExercise,
@@ -24,9 +20,8 @@ import {
   nextActionFor,
   openTypedQuestion,
   refusalReason,
-} from '../../sim/lesson/lesson.ts';
-import { stripMarkup } from '../../sim/lesson/markup.ts';
-import type { StudentProgress } from '../../sim/lesson/progress.ts';
+} from '../../player/lesson/lesson.ts';
+import { stripMarkup } from '../../player/lesson/markup.ts';
 import {
   codeLines,
   feedbackLines,
@@ -36,7 +31,12 @@ import {
   resultLines,
   settingLines,
   taskLines,
-} from '../../sim/lesson/text-lines.ts';
+} from '../../player/lesson/text-lines.ts';
+import { openSession } from '../../player/session.ts';
+import { escapeDeep, escapeText } from '../../sim/base/escape.ts';
+import { formatTitle } from '../../sim/base/format.ts';
+import { formatDuration, type Plan } from '../../sim/index.ts';
+import type { StudentProgress } from '../../sim/recording/lesson/progress.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import type { Replay } from '../../sim/recording/replay.ts';
 import type { Scenario } from '../../sim/scenario/load.ts';

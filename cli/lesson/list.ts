@@ -1,16 +1,16 @@
 /** Lists the lessons in a folder: one line for each, and the command that starts the next one. */
 
 import { basename } from 'node:path';
-import { listFolder } from '../../platform/load/read.ts';
-import { loadRecording } from '../../platform/load/read-recording.ts';
-import { orNull } from '../../platform/process/errors.ts';
-import { portableJoin } from '../../platform/process/paths.ts';
-import { resolveUserPath } from '../../platform/process/user.ts';
+import { orNull } from '../../loader/process/errors.ts';
+import { portableJoin } from '../../loader/process/paths.ts';
+import { resolveUserPath } from '../../loader/process/user.ts';
+import { listFolder } from '../../loader/read.ts';
+import { loadRecording } from '../../loader/read-recording.ts';
+import { createLesson } from '../../player/lesson/lesson.ts';
 import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
-import { arrangeCourse, type LessonDetails } from '../../sim/lesson/course.ts';
-import { createLesson } from '../../sim/lesson/lesson.ts';
 import { isLecture } from '../../sim/recording/lecture.ts';
+import { arrangeCourse, type LessonDetails } from '../../sim/recording/lesson/course.ts';
 import { parseHeader } from '../../sim/scenario/syntax/header.ts';
 import type { Shell } from '../shell/shell.ts';
 import { type Layout, table } from '../text/layout.ts';

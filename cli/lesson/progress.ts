@@ -1,10 +1,10 @@
 /** Stores the user's progress in all lessons in one local file. */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { describeError, orNull } from '../../platform/process/errors.ts';
-import type { Lesson } from '../../sim/lesson/lesson.ts';
-import { parseProgress, type StudentProgress } from '../../sim/lesson/progress.ts';
-import { serializeProgress } from '../../sim/lesson/stored-progress.ts';
+import { describeError, orNull } from '../../loader/process/errors.ts';
+import type { Lesson } from '../../player/lesson/lesson.ts';
+import { serializeProgress } from '../../player/lesson/stored-progress.ts';
+import { parseProgress, type StudentProgress } from '../../sim/recording/lesson/progress.ts';
 import { writeAtomically } from '../files/write.ts';
 import type { Shell } from '../shell/shell.ts';
 

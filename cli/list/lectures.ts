@@ -1,9 +1,10 @@
 /** Lists the recorded lectures in a folder, each with the command that replays it. */
-import { listFolder } from '../../platform/load/read.ts';
-import { loadRecording } from '../../platform/load/read-recording.ts';
-import { orNull } from '../../platform/process/errors.ts';
-import { portableJoin } from '../../platform/process/paths.ts';
-import { type Env, resolveUserPath } from '../../platform/process/user.ts';
+
+import { orNull } from '../../loader/process/errors.ts';
+import { portableJoin } from '../../loader/process/paths.ts';
+import { type Env, resolveUserPath } from '../../loader/process/user.ts';
+import { listFolder } from '../../loader/read.ts';
+import { loadRecording } from '../../loader/read-recording.ts';
 import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import { isLecture } from '../../sim/recording/lecture.ts';

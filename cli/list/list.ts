@@ -1,16 +1,16 @@
 /** The scenarios in a directory, and what each one shows. */
 import { readdirSync } from 'node:fs';
-import { withDataFiles } from '../../platform/load/data-files.ts';
-import { shippedScenarioPath } from '../../platform/load/find.ts';
-import { isFolder, readTextAt } from '../../platform/load/read.ts';
-import { describeError, describeWriteFailure, InputError } from '../../platform/process/errors.ts';
-import { portableJoin } from '../../platform/process/paths.ts';
-import { commandName, resolveUserPath } from '../../platform/process/user.ts';
+import { withDataFiles } from '../../loader/data-files.ts';
+import { shippedScenarioPath } from '../../loader/find.ts';
+import { describeError, describeWriteFailure, InputError } from '../../loader/process/errors.ts';
+import { portableJoin } from '../../loader/process/paths.ts';
+import { commandName, resolveUserPath } from '../../loader/process/user.ts';
+import { isFolder, readTextAt } from '../../loader/read.ts';
 import { escapeDeep } from '../../sim/base/escape.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import type { System } from '../../sim/index.ts';
+import { findStudyQuestion } from '../../sim/scenario/detect-study.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
-import { findStudyQuestion } from '../../sim/tools/study/detect.ts';
 import type { ListOptions } from '../commands/tools.ts';
 import { type ListedLesson, lessonLines, listLessons } from '../lesson/list.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';

@@ -3,12 +3,12 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parse } from 'yaml';
-import { famousScenarios } from '../../platform/load/famous.ts';
-import { shippedScenarioPath } from '../../platform/load/find.ts';
-import { readTextAt } from '../../platform/load/read.ts';
-import { STARTERS, type StarterName } from '../../platform/load/starters.ts';
-import { portableJoin } from '../../platform/process/paths.ts';
-import { resolveUserPath } from '../../platform/process/user.ts';
+import { famousScenarios } from '../../loader/famous.ts';
+import { shippedScenarioPath } from '../../loader/find.ts';
+import { portableJoin } from '../../loader/process/paths.ts';
+import { resolveUserPath } from '../../loader/process/user.ts';
+import { readTextAt } from '../../loader/read.ts';
+import { STARTERS, type StarterName } from '../../loader/starters.ts';
 import { type ListedLesson, listLessons, orderLessons } from '../lesson/list.ts';
 import type { Shell } from '../shell/shell.ts';
 

@@ -2,9 +2,9 @@
 
 import { statSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
-import { resolveScenario, similarNames } from '../../platform/load/find.ts';
-import { InputError, orNull } from '../../platform/process/errors.ts';
-import { commandName, resolveUserPath } from '../../platform/process/user.ts';
+import { resolveScenario, similarNames } from '../../loader/find.ts';
+import { InputError, orNull } from '../../loader/process/errors.ts';
+import { commandName, resolveUserPath } from '../../loader/process/user.ts';
 import { escapeLine, escapeText } from '../../sim/base/escape.ts';
 import { nearest } from '../../sim/scenario/errors/nearest.ts';
 import type { MenuList, MenuRow } from '../../tui/menu.tsx';

@@ -1,5 +1,5 @@
 /** The short list of the shipped scenarios, which fits a terminal of 24 rows. */
-import { commandName, type Env } from '../../platform/process/user.ts';
+import { commandName, type Env } from '../../loader/process/user.ts';
 import { type Layout, table } from '../text/layout.ts';
 import { GROUPS, isDemo, isTour, SCENARIOS } from './menu-items.ts';
 

@@ -6,10 +6,10 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { describeError, InputError } from '../../loader/process/errors.ts';
+import { isClone, PROJECT } from '../../loader/process/installation.ts';
+import { resolveUserPath } from '../../loader/process/user.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import { describeError, InputError } from '../../platform/process/errors.ts';
-import { isClone, PROJECT } from '../../platform/process/installation.ts';
-import { resolveUserPath } from '../../platform/process/user.ts';
 import { shellQuote } from '../../sim/base/escape.ts';
 import type { NewOptions } from '../commands/tools.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';

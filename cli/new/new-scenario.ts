@@ -1,11 +1,11 @@
 /** `new FILE --starter SYSTEM`: copies a starter file, with the copy's name in the commands of its head. */
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { looksLikeFile } from '../../platform/load/find.ts';
-import { readText } from '../../platform/load/read.ts';
-import { type StarterName, starterPath } from '../../platform/load/starters.ts';
-import { describeWriteFailure, InputError } from '../../platform/process/errors.ts';
-import { commandName, resolveUserPath } from '../../platform/process/user.ts';
+import { looksLikeFile } from '../../loader/find.ts';
+import { describeWriteFailure, InputError } from '../../loader/process/errors.ts';
+import { commandName, resolveUserPath } from '../../loader/process/user.ts';
+import { readText } from '../../loader/read.ts';
+import { type StarterName, starterPath } from '../../loader/starters.ts';
 import { escapeLine, shellQuote } from '../../sim/base/escape.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printLines, type Shell } from '../shell/shell.ts';

@@ -4,8 +4,8 @@ import { createHash } from 'node:crypto';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { InputError } from '../../platform/process/errors.ts';
-import { isClone, PROJECT } from '../../platform/process/installation.ts';
+import { InputError } from '../../loader/process/errors.ts';
+import { isClone, PROJECT } from '../../loader/process/installation.ts';
 
 export interface Tarball {
   /** It has a hash of the content, because npm refuses a file that has changed since the last install. */

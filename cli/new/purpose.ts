@@ -1,6 +1,6 @@
 /** What a new project is for, and what it then begins with. */
 
-import { InputError } from '../../platform/process/errors.ts';
+import { InputError } from '../../loader/process/errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { NewOptions } from '../commands/tools.ts';
 import { printLines, type Shell } from '../shell/shell.ts';

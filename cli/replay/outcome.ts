@@ -1,6 +1,7 @@
 /** Formats the result of a replay. */
+
+import type { LoadedRecording } from '../../loader/recording.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import type { LoadedRecording } from '../../platform/load/recording.ts';
 import { escapeLine, escapeText, shellQuote } from '../../sim/base/escape.ts';
 import { counted, formatNumber, formatTitle } from '../../sim/base/format.ts';
 import { formatDuration, type Plan } from '../../sim/index.ts';

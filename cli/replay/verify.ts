@@ -1,11 +1,11 @@
 /** `replay` without the dashboard: checks each branch of a recording, and reports its results. */
 
+import { withRunErrors } from '../../loader/process/run-errors.ts';
+import type { LoadedRecording } from '../../loader/recording.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import type { LoadedRecording } from '../../platform/load/recording.ts';
-import { withRunErrors } from '../../platform/process/run-errors.ts';
-import { overridesFor, withoutCoolDown } from '../../session/playback/timeline.ts';
-import { hasTasks } from '../../sim/lesson/submission.ts';
+import { overridesFor, withoutCoolDown } from '../../player/playback/timeline.ts';
 import { type BranchRun, listBranches } from '../../sim/recording/lecture.ts';
+import { hasTasks } from '../../sim/recording/lesson/submission.ts';
 import { injectionsOf } from '../../sim/recording/recording.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import type { ReplayOptions } from '../commands/running.ts';
@@ -80,7 +80,7 @@ async function printBranch(
   const [title, ...summary] = replaySummaryLines(branch, replay, options, shell);
   printLines(shell, [part === null ? title : `${title}, ${part}`, ...summary]);
   if (recording.live !== undefined) {
-    const { printLoggedRun } = await import('../live/logged-run.ts');
+    const { printLoggedRun } = await import('./logged-run.ts');
     await printLoggedRun(branch, simulation, options, shell);
   } else if (injectionsOf(recording).length > 0 && !hasTasks(recording)) {
     // The results of a lesson would give its answers away.

@@ -1,6 +1,6 @@
 /** Which results a report shows: `--results` and `--who`. */
 
-import { invalidOption } from '../../platform/process/errors.ts';
+import { invalidOption } from '../../loader/process/errors.ts';
 import type { Plan, Simulation } from '../../sim/index.ts';
 import type { TranscriptChoice } from '../../sim/report/transcript.ts';
 import { nearestName } from '../../sim/scenario/errors/nearest.ts';

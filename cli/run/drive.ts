@@ -1,6 +1,6 @@
 /** Plays a run to its end in batches, and checks for signals between them. */
 
-import { withRunErrors } from '../../platform/process/run-errors.ts';
+import { withRunErrors } from '../../loader/process/run-errors.ts';
 import type { ProtocolTypes, Simulation } from '../../sim/index.ts';
 import { type SearchListener, watchSearches } from '../../sim/linearizability/search.ts';
 import type { Recorder } from '../../sim/recording/recorder.ts';

@@ -1,9 +1,9 @@
 /** A recording that is given in place of a scenario is replayed. */
 import { statSync } from 'node:fs';
-import { resolveLesson } from '../../platform/load/find.ts';
-import { isRecording } from '../../platform/load/read-recording.ts';
-import { InputError, orNull } from '../../platform/process/errors.ts';
-import { commandName, type Env, resolveUserPath } from '../../platform/process/user.ts';
+import { resolveLesson } from '../../loader/find.ts';
+import { InputError, orNull } from '../../loader/process/errors.ts';
+import { commandName, type Env, resolveUserPath } from '../../loader/process/user.ts';
+import { isRecording } from '../../loader/read-recording.ts';
 import type { RunOptions } from '../commands/running.ts';
 
 /** The options of `run` that `replay` has too. */

@@ -1,7 +1,7 @@
 /** `run`: decides between the dashboard, a run without it, and several runs. */
 
-import { loadSource } from '../../platform/load/load.ts';
-import { InputError } from '../../platform/process/errors.ts';
+import { loadSource } from '../../loader/load.ts';
+import { InputError } from '../../loader/process/errors.ts';
 import type { RunOptions } from '../commands/running.ts';
 import { headlessOptions, wantsDashboard } from '../dashboard/open.ts';
 import type { ExitCode } from '../shell/exit-code.ts';

@@ -5,13 +5,13 @@
 
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isBundled } from '../../platform/process/installation.ts';
+import { isBundled } from '../../loader/process/installation.ts';
 
 export const HUNT_WORKER = resolveEntry('../hunt/worker.ts');
-export const STUDY_WORKER = resolveEntry('../study/thread.ts');
+export const STUDY_WORKER = resolveEntry('../../extensions/study/cli/thread.ts');
 export const VERIFY_CHILD = resolveEntry('../verify/child.ts');
-export const LIVE_PARTICIPANT = resolveEntry('../live/participant.ts');
-export const GRADING_CHILD = resolveEntry('../lesson/grading-child.ts');
+export const LIVE_PARTICIPANT = resolveEntry('../../extensions/live/cli/participant.ts');
+export const GRADING_CHILD = resolveEntry('../../extensions/grading/cli/grading-child.ts');
 
 /** Node's options for running them. */
 export const MODULE_OPTIONS: readonly string[] = isBundled

@@ -1,6 +1,6 @@
-import { type LoadContext, loadBuiltInSystems } from '../../platform/load/context.ts';
-import { describeError } from '../../platform/process/errors.ts';
-import { type Pace, PROCESS_PACE } from '../../platform/process/pace.ts';
+import { type LoadContext, loadBuiltInSystems } from '../../loader/context.ts';
+import { describeError } from '../../loader/process/errors.ts';
+import { type Pace, PROCESS_PACE } from '../../loader/process/pace.ts';
 import { escapeText } from '../../sim/base/escape.ts';
 import { FORMATS } from '../../sim/base/formats.ts';
 import type { Plan } from '../../sim/index.ts';

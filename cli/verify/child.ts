@@ -1,7 +1,7 @@
 /** A new process that runs scenarios for `verify`. Its argument is the module of the user's own systems. */
 
-import { addOwnSystems } from '../../platform/load/own-systems.ts';
-import { onOutOfMemory } from '../../platform/process/memory.ts';
+import { addOwnSystems } from '../../loader/own-systems.ts';
+import { onOutOfMemory } from '../../loader/process/memory.ts';
 import { systems as known } from '../../protocols/registry.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { digestRun, type RunDigest } from '../../sim/tools/compare/run-digest.ts';

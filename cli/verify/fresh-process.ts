@@ -1,6 +1,6 @@
 import { type ChildProcess, fork } from 'node:child_process';
-import { InternalError } from '../../platform/process/errors.ts';
-import { outOfMemory } from '../../platform/process/memory.ts';
+import { InternalError } from '../../loader/process/errors.ts';
+import { outOfMemory } from '../../loader/process/memory.ts';
 import type { Code } from '../../sim/report/code.ts';
 import type { RunDigest } from '../../sim/tools/compare/run-digest.ts';
 import { EXIT } from '../shell/exit-code.ts';

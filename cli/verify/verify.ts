@@ -1,10 +1,10 @@
 /** Tests that a scenario and a seed always give the same run, in this process and in a new one. */
 
-import { findCode } from '../../platform/load/code.ts';
-import { codeAtVersion } from '../../platform/load/legacy-code.ts';
-import { loadSource, type Source } from '../../platform/load/load.ts';
-import { InputError } from '../../platform/process/errors.ts';
-import { withRunErrors } from '../../platform/process/run-errors.ts';
+import { findCode } from '../../loader/code.ts';
+import { codeAtVersion } from '../../loader/legacy-code.ts';
+import { loadSource, type Source } from '../../loader/load.ts';
+import { InputError } from '../../loader/process/errors.ts';
+import { withRunErrors } from '../../loader/process/run-errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { counted } from '../../sim/base/format.ts';
 import { listHostedCode, NondeterminismError } from '../../sim/contract/hosting.ts';
@@ -42,7 +42,7 @@ interface VerifyResult {
 export async function verify(files: readonly string[], options: VerifyOptions, shell: Shell): Promise<ExitCode> {
   if (options.sample !== undefined) {
     if (options.json === true) throw new InputError('--json does not work with --sample');
-    const { verifyStudy } = await import('../study/verify.ts');
+    const { verifyStudy } = await import('../../extensions/study/cli/verify.ts');
     const sample = parseInteger('--sample', options.sample, 1);
     const codes: ExitCode[] = [];
     for (const file of files) codes.push(await verifyStudy(file, sample, shell));

@@ -1,7 +1,8 @@
 /** Only a test can check its own property. So the UIs get a recording that opens at a bookmark with the violation. */
+
+import type { Source } from '../../loader/load.ts';
+import type { LoadedRecording } from '../../loader/recording.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import type { Source } from '../../platform/load/load.ts';
-import type { LoadedRecording } from '../../platform/load/recording.ts';
 import { Simulation } from '../../sim/engine/simulation.ts';
 import { BY_TIME, type Cue, recordRun } from '../../sim/recording/recorder.ts';
 import type { Plan } from '../../sim/scenario/plan.ts';

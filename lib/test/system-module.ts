@@ -1,8 +1,8 @@
 /** Finds the module of the system that a test is about, so that the command can load it too. */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { orNull } from '../../platform/process/errors.ts';
-import { portableRelative } from '../../platform/process/paths.ts';
+import { orNull } from '../../loader/process/errors.ts';
+import { portableRelative } from '../../loader/process/paths.ts';
 
 const readOrEmpty = (file: string) => orNull(() => readFileSync(file, 'utf8')) ?? '';
 

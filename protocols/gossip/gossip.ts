@@ -20,8 +20,8 @@
 
 import type { Address } from '../../sim/protocol.ts';
 import { trySave } from '../common/disk.ts';
+import { onAdopted, onExpired, onPublished, startStrategy } from './algorithms/hooks.ts';
 import { find, put, retain, without } from './by-origin.ts';
-import { onAdopted, onExpired, onPublished, startStrategy } from './extensions/hooks.ts';
 import { type AgedMetadata, isNewer, isSame, type Metadata, sortedNames, stampOf, UNPUBLISHED } from './metadata.ts';
 import { drawPartners } from './partners.ts';
 import { carry, carryOwn, sendToEach } from './sending.ts';

@@ -9,13 +9,13 @@
  */
 import { type Address, byMessage, type DatagramHandlers, defineMachine, type OfKind } from '../../sim/protocol.ts';
 import { complete } from '../common/replies.ts';
-import { answerDigest, answerWant, exchange, receiveEntries } from './extensions/anti-entropy.ts';
-import { restoreCopies } from './extensions/copies.ts';
-import { suspectOverdue } from './extensions/failure-detector.ts';
-import { pushesRumors } from './extensions/hot-rumors.ts';
-import { estimateOf, onRound, receiveShare, share, startPushSum } from './extensions/push-sum.ts';
-import { QUORUMS, read, write } from './extensions/quorum.ts';
-import { answerPull, receiveFeedback, receiveRumors, spreadRumors } from './extensions/rumor.ts';
+import { answerDigest, answerWant, exchange, receiveEntries } from './algorithms/anti-entropy.ts';
+import { restoreCopies } from './algorithms/copies.ts';
+import { suspectOverdue } from './algorithms/failure-detector.ts';
+import { pushesRumors } from './algorithms/hot-rumors.ts';
+import { estimateOf, onRound, receiveShare, share, startPushSum } from './algorithms/push-sum.ts';
+import { QUORUMS, read, write } from './algorithms/quorum.ts';
+import { answerPull, receiveFeedback, receiveRumors, spreadRumors } from './algorithms/rumor.ts';
 import { expire, look, onPeriod, receive, start, tellOther, tellOwn } from './gossip.ts';
 import { type GossipDatagram, MESSAGES } from './messages.ts';
 import { changeFolder, whoHas, whoIsThere } from './queries.ts';

@@ -3,8 +3,8 @@
  * on its last frame, which has the result, and then plays from the start.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
+import { initialSpeed } from '../../player/playback/speed.ts';
 import { systems } from '../../protocols/registry.ts';
-import { initialSpeed } from '../../session/playback/speed.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { CastClock, settle } from '../../tui/cast.ts';
 import { Controls } from '../../tui/controls.ts';

@@ -1,12 +1,12 @@
 /** The sequence diagram on each system's page, from a run. `npm run generate e2e/docs` writes the files. */
 import { readFileSync } from 'node:fs';
+import { collectStatements } from '../../extensions/export/mermaid.ts';
+import { TimelineWriter } from '../../extensions/export/timeline.ts';
 import { systems } from '../../protocols/registry.ts';
 import { SECOND } from '../../sim/base/time.ts';
 import { Simulation } from '../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
-import { collectStatements } from '../../sim/tools/export/mermaid.ts';
-import { TimelineWriter } from '../../sim/tools/export/timeline.ts';
 import { drawSequence } from './svg.ts';
 
 interface Diagram {

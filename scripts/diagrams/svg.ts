@@ -1,6 +1,7 @@
 /** A sequence diagram as SVG, which both a code host and the manual's site can show without a script. */
+
+import { ARROWS, LOST, type Statement } from '../../extensions/export/mermaid.ts';
 import { SECOND } from '../../sim/base/time.ts';
-import { ARROWS, LOST, type Statement } from '../../sim/tools/export/mermaid.ts';
 
 /** In pixels. The times stand left of the first lane. */
 const [WIDTH, FIRST_LANE, LAST_LANE, ROW_HEIGHT, CHARACTER_WIDTH] = [800, 130, 730, 30, 6.6];

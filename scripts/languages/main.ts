@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { EMPTY_TRANSLATIONS, LANGUAGE_FOLDER, readTranslationFiles } from '../../platform/page/languages.ts';
+import { EMPTY_TRANSLATIONS, LANGUAGE_FOLDER, readTranslationFiles } from '../../extensions/web/page/languages.ts';
 import { counted } from '../../sim/base/format.ts';
 import { leftInPictures } from './pictures.ts';
 import { addMissingKeys, isWarning, keysOf, review, SHIPPED_LANGUAGES, type TranslationProblem } from './review.ts';

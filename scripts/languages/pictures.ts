@@ -1,15 +1,15 @@
 /** Goes through a lesson, and finds the words in and around its picture for which a catalogue has no key in `run`. */
 import { parse } from 'yaml';
+import { ENGLISH, setLanguage, tRun } from '../../extensions/web/browser/language/t.ts';
+import { translateState } from '../../extensions/web/browser/language/translate-state.ts';
+import { type PageState, toPageState } from '../../extensions/web/browser/worker/page-state.ts';
+import { PLACEHOLDER, type TranslationFile } from '../../extensions/web/translations/translation-file.ts';
+import { createLesson } from '../../player/lesson/lesson.ts';
+import { plainText } from '../../player/picture/legend.ts';
+import { Session } from '../../player/session.ts';
 import { systems } from '../../protocols/registry.ts';
-import { plainText } from '../../session/picture/legend.ts';
-import { Session } from '../../session/session.ts';
-import { PLACEHOLDER, type TranslationFile } from '../../session/translation-file.ts';
-import { createLesson } from '../../sim/lesson/lesson.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
-import { ENGLISH, setLanguage, tRun } from '../../web/language/t.ts';
-import { translateState } from '../../web/language/translate-state.ts';
-import { type PageState, toPageState } from '../../web/worker/page-state.ts';
 
 export function leftInPictures(recording: string, { run, verdicts }: TranslationFile): readonly string[] {
   const { frames, config } = playRun(recording);

@@ -6,7 +6,7 @@ import {
   type SectionName,
   splitPluralForms,
   type TranslationFile,
-} from '../../session/translation-file.ts';
+} from '../../extensions/web/translations/translation-file.ts';
 import type { Texts } from './texts.ts';
 
 export interface TranslationProblem {

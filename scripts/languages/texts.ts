@@ -3,14 +3,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parse } from 'yaml';
-import { listRuns, type SiteRun } from '../../cli/site/contents.ts';
+import { listRuns, type SiteRun } from '../../extensions/web/cli/contents.ts';
+import { asKey, choiceKey, type SectionName } from '../../extensions/web/translations/translation-file.ts';
+import { splitParagraphs } from '../../player/lesson/lesson.ts';
+import type { RunData } from '../../player/run-data.ts';
 import { systems } from '../../protocols/registry.ts';
-import type { RunData } from '../../session/run-data.ts';
-import { asKey, choiceKey, type SectionName } from '../../session/translation-file.ts';
 import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
 import { NOT_JUDGED, NOT_JUDGED_MEANING } from '../../sim/contract/no-judge.ts';
-import { arrangeCourse } from '../../sim/lesson/course.ts';
-import { splitParagraphs } from '../../sim/lesson/lesson.ts';
+import { arrangeCourse } from '../../sim/recording/lesson/course.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { headerSections, parseHeader } from '../../sim/scenario/syntax/header.ts';
 
@@ -22,7 +22,7 @@ export function englishTexts(runs: readonly SiteRun[]): Texts {
   const lectures = runs.flatMap(({ isLecture, run }) => (isLecture ? (run.recording ?? []) : []));
   const once = (texts: readonly string[]) => [...new Set(texts)];
   return {
-    page: once(sourcesIn('web').flatMap(callsIn)),
+    page: once(sourcesIn('extensions/web/browser').flatMap(callsIn)),
     verdicts: once(verdicts.flatMap(Object.entries).flatMap(([name, { description }]) => [name, description])),
     titles: once(runs.map(({ title }) => title)),
     lessons: once([
@@ -49,7 +49,10 @@ export function listedLessons(runs: readonly SiteRun[]): readonly string[] {
 }
 
 /** The code that makes the sentences of a run. */
-export const sourcesOfRuns = () => ['protocols', 'session', 'sim'].flatMap(sourcesIn);
+export const sourcesOfRuns = () =>
+  ['protocols', 'player', 'sim', 'extensions/grading', 'extensions/study', 'extensions/web/authoring'].flatMap(
+    sourcesIn,
+  );
 
 function sourcesIn(folder: string): readonly string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })

@@ -2,7 +2,7 @@
  * `npm run mutants -- 90 --seed 1`: mutation testing. Makes 90 random mutants, and counts how many the
  * tests catch. It works on copies of the last commit. If you stop it, the same command continues.
  * With a higher `--limit`, it tries the survivors with more tests.
- * `--in tui,web` makes them in other folders, and `--tests test/tui,test/web` runs only those tests.
+ * `--in tui,extensions/web/browser` makes them in other folders, and `--tests test/tui,test/extensions/web/browser` runs only those tests.
  * `--short` runs only those of `npm run test:short`, and `--ci` those of `.ci/run`.
  */
 import { execFileSync } from 'node:child_process';

@@ -65,7 +65,10 @@ async function measure(copy: string, sources: Sources, tests: readonly string[])
   const names: string[] = [];
   for (const [path, file] of sources.files) {
     const blocks = blocksOf(file);
-    writeFileSync(join(copy, path), withProbes(file.text, blocks, names.length, path.startsWith('web/')));
+    writeFileSync(
+      join(copy, path),
+      withProbes(file.text, blocks, names.length, path.startsWith('extensions/web/browser/')),
+    );
     names.push(...blocks.map((_, index) => `${path} ${index}`));
   }
   const folder = mkdtempSync(join(copy, 'reached-'));

@@ -4,7 +4,7 @@ import { join, relative } from 'node:path';
 import type { SourceFile } from 'typescript/unstable/ast';
 import { API } from 'typescript/unstable/sync';
 
-export const FOLDERS = ['sim/', 'protocols/', 'real/', 'session/', 'platform/', 'cli/', 'tui/', 'web/'] as const;
+export const FOLDERS = ['sim/', 'protocols/', 'player/', 'loader/', 'cli/', 'tui/', 'extensions/'] as const;
 
 export interface Sources {
   /** By their paths in the project, such as `sim/engine.ts`. */
@@ -17,12 +17,15 @@ export interface Sources {
 export function readSources(root: string): Sources {
   const changed = new Map<string, string>();
   const api = new API({ cwd: root, fs: { readFile: (file) => changed.get(file) } });
-  const configs = ['tsconfig.json', 'web/tsconfig.json'].map((config) => join(root, config)).filter(existsSync);
+  const configs = ['tsconfig.json', 'extensions/web/browser/tsconfig.json']
+    .map((config) => join(root, config))
+    .filter(existsSync);
   const first = api.updateSnapshot({ openProjects: configs });
   const programOf = (snapshot: typeof first, path: string) =>
     snapshot
       .getProjects()
-      .filter(({ configFileName }) => configFileName === configs[Number(path.startsWith('web/'))])[0].program;
+      .filter(({ configFileName }) => configFileName === configs[Number(path.startsWith('extensions/web/browser/'))])[0]
+      .program;
   const names = new Set(first.getProjects().flatMap(({ program }) => program.getSourceFileNames()));
   const files = [...names]
     .map((file) => relative(root, file))

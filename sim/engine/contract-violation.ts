@@ -118,7 +118,7 @@ export function systemFrames(thrown: unknown): readonly string[] {
 }
 
 /** In a clone, these folders have Peerscope's own code that a state machine may call. */
-const OWN_FOLDERS = /^(?:sim|lib|real|dist|protocols\/(?:common|chord|gossip|news|supernode|superpeer))\//;
+const OWN_FOLDERS = /^(?:sim|lib|extensions|dist|protocols\/(?:common|chord|gossip|news|supernode|superpeer))\//;
 /** A deeper frame is a caller of the simulator, such as a test. */
 const MAX_OWN_FRAMES = 6;
 

@@ -1,8 +1,8 @@
 /** Records all branches of a draft or an edited recording again. */
 
-import { listChoices } from '../lesson/question.ts';
 import type { Plan } from '../scenario/plan.ts';
 import { listBranches, toOtherBranch } from './lecture.ts';
+import { listChoices } from './lesson/question.ts';
 import { isAtWrittenTime } from './moved-entries.ts';
 import type { Observed } from './observed.ts';
 import { isRepeatable } from './outputs.ts';

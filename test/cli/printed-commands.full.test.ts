@@ -2,8 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { stopProcesses } from '../../real/hosted/processes.ts';
-import { programPath } from '../real/maelstrom/harness.ts';
+import { stopProcesses } from '../../extensions/hosted/processes.ts';
+import { programPath } from '../extensions/maelstrom/harness.ts';
 import { command } from '../support/cli/commands.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { writeFiles } from '../support/cli/outside.ts';

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { createProgram, reportError } from '../../cli/program.ts';
 import { processShell } from '../../cli/shell/shell.ts';
-import { InternalError } from '../../platform/process/errors.ts';
+import { InternalError } from '../../loader/process/errors.ts';
 import { inShell, sim } from '../support/cli/fake-shell.ts';
 import { withShell } from '../support/cli/outside.ts';
 import { compareTranscript, copiedFolder } from './transcript.ts';

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { serve } from '../../cli/site/serve.ts';
+import { serve } from '../../extensions/web/cli/serve.ts';
 import { executablePath } from '../../scripts/browser.ts';
 import { closeTabs, LOCAL, newTab, sharedBrowser, site } from '../support/ui/browser.ts';
 import { parseCsv, RELEASES } from './support.ts';

@@ -76,7 +76,7 @@ test('npm starts it by the same names', () => {
   expect(differences(old, names(packageJson))).toEqual([]);
 });
 
-/** Code 4, for missing runs of a study, is in `test/cli/study`: it takes a while. */
+/** Code 4, for missing runs of a study, is in `test/extensions/study/cli`: it takes a while. */
 describe('the exit code', () => {
   const fails = 'expect=[{ finds wrong: { at least: 100% } }]';
 

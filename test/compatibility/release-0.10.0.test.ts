@@ -2,11 +2,11 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { decodeRun } from '../../extensions/web/browser/link.ts';
 import { systems } from '../../protocols/registry.ts';
 import { Simulation } from '../../sim/index.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { pinVersion } from '../../sim/scenario/version.ts';
-import { decodeRun } from '../../web/link.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { missingKeys } from './compare.ts';
 import { copyOfRelease, expectSameRun, RELEASES, runIn } from './support.ts';

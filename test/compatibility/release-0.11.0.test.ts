@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { decodeRun } from '../../web/link.ts';
+import { decodeRun } from '../../extensions/web/browser/link.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { missingKeys, typesIn } from './compare.ts';
 import { copyOfRelease, runIn } from './support.ts';

@@ -2,7 +2,7 @@
 import { appendFileSync, cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { startNetwork } from '../cli/live/running-network.ts';
+import { startNetwork } from '../extensions/live/cli/running-network.ts';
 import { simProcess } from '../support/cli/as-process.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { hasPython } from '../support/languages.ts';

@@ -3,7 +3,7 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { serve } from '../../cli/site/serve.ts';
+import { serve } from '../../extensions/web/cli/serve.ts';
 import { executablePath } from '../../scripts/browser.ts';
 import { closeTabs, LOCAL, newTab, sharedBrowser, site, type Tab } from '../support/ui/browser.ts';
 import { textOf } from './support.ts';

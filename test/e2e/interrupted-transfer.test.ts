@@ -5,7 +5,7 @@ import { Simulation } from '../../sim/index.ts';
 import { messagesReport } from '../../sim/report/messages.ts';
 import { StepRecorder } from '../../sim/steps/recorder.ts';
 import { createManifest, TraceWriter } from '../../sim/trace/writer.ts';
-import { viewAt } from '../session/open.ts';
+import { viewAt } from '../player/open.ts';
 import { loadText } from '../support/load-text.ts';
 import { readTrace } from '../support/sim/trace-reader.ts';
 import { explained } from '../support/sim/why.ts';

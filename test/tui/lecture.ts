@@ -1,6 +1,6 @@
 /** A tour in the dashboard at 80 × 24, as a lecturer opens it. */
 import { readFileSync } from 'node:fs';
-import { initialSpeed } from '../../session/playback/speed.ts';
+import { initialSpeed } from '../../player/playback/speed.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { arrangePanels } from '../../tui/screen/layout.ts';
 import { loadText } from '../support/load-text.ts';

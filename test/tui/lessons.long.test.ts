@@ -1,6 +1,6 @@
 /** A lesson of the course in the dashboard on a real terminal.  */
 import { describe, expect, it } from 'vitest';
-import { choiceText, listChoices, presentQuestion } from '../../sim/lesson/question.ts';
+import { choiceText, listChoices, presentQuestion } from '../../sim/recording/lesson/question.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { fileOf, lessonNamed, REPAIRS } from '../support/sim/course.ts';
 import { hasTmux, TmuxTerminal } from '../support/ui/tmux.ts';

@@ -1,7 +1,7 @@
-/** A lesson in the dashboard: where its keys lead. `test/session/lesson/` tests how a lesson moves the run. */
+/** A lesson in the dashboard: where its keys lead. `test/player/lesson/` tests how a lesson moves the run. */
 import { describe, expect, it } from 'vitest';
-import { initialProgress, type LessonProgress } from '../../session/lesson/progress.ts';
-import { createLesson } from '../../sim/lesson/lesson.ts';
+import { createLesson } from '../../player/lesson/lesson.ts';
+import { initialProgress, type LessonProgress } from '../../player/lesson/progress.ts';
 import { LESSON_BINDINGS } from '../../tui/keys/bindings.ts';
 import { interpretKey } from '../../tui/keys/press.ts';
 import { promptFor } from '../../tui/model/prompt.ts';

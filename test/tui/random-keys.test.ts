@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect } from 'vitest';
-import { loadSource } from '../../platform/load/load.ts';
+import { loadSource } from '../../loader/load.ts';
 import { Simulation } from '../../sim/index.ts';
 import { Replay } from '../../sim/recording/replay.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';

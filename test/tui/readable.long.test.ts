@@ -1,8 +1,8 @@
 /** In any shipped scenario, at any moment and size, what the default screen shows can be read. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { plainText } from '../../session/picture/legend.ts';
-import type { ViewModel } from '../../session/view/view-model.ts';
+import { plainText } from '../../player/picture/legend.ts';
+import type { ViewModel } from '../../player/view/view-model.ts';
 import { briefResult } from '../../tui/components/requests.tsx';
 import type { Ui } from '../../tui/model/ui.ts';
 import { isDrawnWithBoxes } from '../../tui/picture/boxes/boxes.ts';

@@ -1,4 +1,4 @@
-/** The keys, badges and dialogs of recordings. `test/session/recording/` tests what is recorded. */
+/** The keys, badges and dialogs of recordings. `test/player/recording/` tests what is recorded. */
 import { describe, expect, it } from 'vitest';
 import { bookmarksOf } from '../../sim/recording/recording.ts';
 import { loadText } from '../support/load-text.ts';

@@ -1,4 +1,4 @@
-import type { ViewModel } from '../../session/view/view-model.ts';
+import type { ViewModel } from '../../player/view/view-model.ts';
 import { sumOf } from '../../sim/base/collections.ts';
 import type { Ui } from '../../tui/model/ui.ts';
 import { arrangePanels } from '../../tui/screen/layout.ts';

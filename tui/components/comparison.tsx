@@ -1,9 +1,9 @@
 /** The comparison of two branches: its progress, then its summary, and below that the table and the first event that differs. */
 
-import type { Comparison as ComparisonData, Difference } from '../../session/compare/compare.ts';
-import type { ComparedRow } from '../../session/compare/outcomes.ts';
-import { formatTime } from '../../session/compare/summary.ts';
-import { clockText, type ViewModel } from '../../session/view/view-model.ts';
+import type { Comparison as ComparisonData, Difference } from '../../player/compare/compare.ts';
+import type { ComparedRow } from '../../player/compare/outcomes.ts';
+import { formatTime } from '../../player/compare/summary.ts';
+import { clockText, type ViewModel } from '../../player/view/view-model.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import type { Ui } from '../model/ui.ts';
 import { arrangePanels } from '../screen/layout.ts';

@@ -1,5 +1,5 @@
 /** A few gauges beside the picture, each with its value and a small curve of the run so far. */
-import { sparkline } from '../../session/view/sparkline.ts';
+import { sparkline } from '../../player/view/sparkline.ts';
 import { formatShare } from '../../sim/base/format.ts';
 import { chooseCurves } from '../screen/lists.ts';
 import { MUTED, type Span, STRONG } from '../screen/style.ts';

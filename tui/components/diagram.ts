@@ -3,9 +3,9 @@
  * event. Messages are arrows from where they were sent to where they arrived; lost ones end in a
  * cross.
  */
-import { isLostInTransit, type LogEntry } from '../../session/playback/log-entry.ts';
-import { senderRows } from '../../session/view/space-time.ts';
-import { clockText, type Flight } from '../../session/view/view-model.ts';
+import { isLostInTransit, type LogEntry } from '../../player/playback/log-entry.ts';
+import { senderRows } from '../../player/view/space-time.ts';
+import { clockText, type Flight } from '../../player/view/view-model.ts';
 import type { Address } from '../../sim/index.ts';
 import { Canvas } from '../screen/canvas.ts';
 import { ACCENT, bold, FAINT, MESSAGE, MUTED, PLAIN, type Style, WARN } from '../screen/style.ts';

@@ -2,9 +2,9 @@
  * The figure of a lesson, in place of the picture. Two runs stand side by side if there is room.
  * Otherwise both verdicts stand above one of the runs, and a key switches to the other.
  */
-import type { Figure as FigureData, Pane } from '../../session/lesson/figure.ts';
-import { countsText, errorLine, verdictLine } from '../../session/lesson/figure-text.ts';
-import { shortDuration } from '../../session/view/view-model.ts';
+import type { Figure as FigureData, Pane } from '../../player/lesson/figure.ts';
+import { countsText, errorLine, verdictLine } from '../../player/lesson/figure-text.ts';
+import { shortDuration } from '../../player/view/view-model.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import type { Ui } from '../model/ui.ts';
 import { drawPicture } from '../picture/picture.ts';

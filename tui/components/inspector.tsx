@@ -1,7 +1,7 @@
 /** The selected node: what its last event changed, its state, its timers, and what it waits for. */
 
-import { changesBetween, listChildren, tabulate, treeLines } from '../../session/view/state-tree.ts';
-import { type ProcessDetails, shortDuration, type ViewModel } from '../../session/view/view-model.ts';
+import { changesBetween, listChildren, tabulate, treeLines } from '../../player/view/state-tree.ts';
+import { type ProcessDetails, shortDuration, type ViewModel } from '../../player/view/view-model.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf, type Ui } from '../model/ui.ts';

@@ -1,5 +1,5 @@
 /** What a lecture says at this moment. Its bookmarks take the place of the tabs and the footer. */
-import type { LectureView } from '../../session/recording/lecture.ts';
+import type { LectureView } from '../../player/recording/lecture.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { listLectureRows } from '../screen/lecture-rows.ts';
 import { ACCENT, bold, MUTED } from '../screen/style.ts';

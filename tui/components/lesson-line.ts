@@ -1,6 +1,6 @@
 /** Breaks a line of a lesson into rows, with the styles of its markup. */
-import { parseMarkup, type Segment, segmentText } from '../../sim/lesson/markup.ts';
-import type { LessonLine } from '../../sim/lesson/text-lines.ts';
+import { parseMarkup, type Segment, segmentText } from '../../player/lesson/markup.ts';
+import type { LessonLine } from '../../player/lesson/text-lines.ts';
 import { wrapSpans } from '../screen/spans.ts';
 import { ACCENT, BAD, bold, GOOD, INFO, MUTED, PLAIN, type Span, type Style, WARN } from '../screen/style.ts';
 import { printable, widthOf } from '../screen/width.ts';

@@ -1,9 +1,8 @@
 /** The notes of a lesson: what to look at here, then a question. Its keys are at its foot. */
 import { Box } from 'ink';
-import { type LessonProgress, stopBeingAnswered } from '../../session/lesson/progress.ts';
-import type { ViewModel } from '../../session/view/view-model.ts';
-import type { ExercisePanel } from '../../sim/lesson/exercise.ts';
-import { currentExercise, lessonPanel, nextActionFor } from '../../sim/lesson/lesson.ts';
+import type { ExercisePanel } from '../../player/lesson/exercise.ts';
+import { currentExercise, lessonPanel, nextActionFor } from '../../player/lesson/lesson.ts';
+import { type LessonProgress, stopBeingAnswered } from '../../player/lesson/progress.ts';
 import {
   codeLines,
   feedbackLines,
@@ -13,7 +12,8 @@ import {
   resultLines,
   settingLines,
   taskLines,
-} from '../../sim/lesson/text-lines.ts';
+} from '../../player/lesson/text-lines.ts';
+import type { ViewModel } from '../../player/view/view-model.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { scrollOf } from '../model/ui.ts';
 import { MUTED } from '../screen/style.ts';

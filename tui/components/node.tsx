@@ -3,8 +3,8 @@
  * a selection, the routing tables of all nodes of a small ring.
  */
 
-import { findTable, splitCard } from '../../session/picture/scene-tables.ts';
-import { listActors } from '../../session/picture/step-rows.ts';
+import { findTable, splitCard } from '../../player/picture/scene-tables.ts';
+import { listActors } from '../../player/picture/step-rows.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import type { Scene } from '../../sim/index.ts';
 import { keyLabel } from '../keys/bindings.ts';

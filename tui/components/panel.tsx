@@ -1,7 +1,7 @@
 /** A panel: a heading with its keys, and below it whatever the panel shows. */
 import { Box } from 'ink';
 import type { ReactNode } from 'react';
-import type { ViewModel } from '../../session/view/view-model.ts';
+import type { ViewModel } from '../../player/view/view-model.ts';
 import type { PanelName, Ui } from '../model/ui.ts';
 import { spansWidth } from '../screen/spans.ts';
 import { ACCENT, bold, FAINT, MUTED, STRONG } from '../screen/style.ts';

@@ -1,5 +1,5 @@
 /** The row of a calm screen without tabs: how the requests and the expectations stand, and the way to more. */
-import { countAnswers } from '../../session/view/statistics.ts';
+import { countAnswers } from '../../player/view/statistics.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { NOT_JUDGED } from '../../sim/contract/no-judge.ts';
 import { keyLabel } from '../keys/bindings.ts';

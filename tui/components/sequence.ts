@@ -1,7 +1,7 @@
 /** Draws the sequence diagram of a lesson's step. If there is no room for all rows, the latest stay. */
-import { rowText } from '../../session/lesson/figure-text.ts';
-import { formatRowTimes } from '../../session/lesson/row-times.ts';
-import type { SequenceDiagram, SequenceRow } from '../../session/lesson/sequence.ts';
+import { rowText } from '../../player/lesson/figure-text.ts';
+import { formatRowTimes } from '../../player/lesson/row-times.ts';
+import type { SequenceDiagram, SequenceRow } from '../../player/lesson/sequence.ts';
 import { ACCENT, BAD, FAINT, GOOD, MESSAGE, PLAIN, STRONG, type Style, WARN } from '../screen/style.ts';
 import { type Size, Surface } from '../screen/surface.ts';
 import { clip, widthOf } from '../screen/width.ts';

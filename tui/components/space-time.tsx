@@ -1,5 +1,5 @@
 /** The last events of the processes concerned, as a space-time diagram. */
-import { chooseDiagram } from '../../session/view/space-time.ts';
+import { chooseDiagram } from '../../player/view/space-time.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { FAINT, MUTED } from '../screen/style.ts';
 import { Surface } from '../screen/surface.ts';

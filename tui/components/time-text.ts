@@ -1,4 +1,4 @@
-import { clockText, type ViewModel } from '../../session/view/view-model.ts';
+import { clockText, type ViewModel } from '../../player/view/view-model.ts';
 import type { Ui } from '../model/ui.ts';
 
 /** A time of the run. In a lesson it ends at milliseconds, since more would only distract. */

@@ -1,7 +1,7 @@
 /** An explanation: the bug, the counterexample and the conditions. If there is room, also a diagram. */
 import { Box } from 'ink';
-import type { ExplanationView } from '../../session/view/explainer.ts';
-import { busiestProcesses } from '../../session/view/space-time.ts';
+import type { ExplanationView } from '../../player/view/explainer.ts';
+import { busiestProcesses } from '../../player/view/space-time.ts';
 import { splitSentences } from '../../sim/tools/why/question.ts';
 import { type TraceRow, toTraceRows, traceTitle } from '../../sim/tools/why/trace-text.ts';
 import { keyLabel } from '../keys/bindings.ts';

@@ -1,7 +1,7 @@
 /** The prompt of `b`: the line `title | note | question` adds a bookmark, or edits one of this moment. */
-import { describeBookmark, type EditableBookmark } from '../../session/recording/cues.ts';
-import { predates } from '../../session/script-version.ts';
-import type { ViewModel } from '../../session/view/view-model.ts';
+import { describeBookmark, type EditableBookmark } from '../../player/recording/cues.ts';
+import { predates } from '../../player/script-version.ts';
+import type { ViewModel } from '../../player/view/view-model.ts';
 import type { Command } from './action.ts';
 import type { Prompt, Ui } from './ui.ts';
 

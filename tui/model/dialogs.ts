@@ -1,10 +1,10 @@
 /** The reducer's part for prompts, deletions, and the menu "What if?". */
 
-import { listNodesFor } from '../../session/operations/nodes.ts';
-import { describeChanges, TRUNK } from '../../session/playback/timeline.ts';
-import { predates } from '../../session/script-version.ts';
-import type { TimelineInfo, ViewModel } from '../../session/view/view-model.ts';
-import { findChoice, SELECT_NODE } from '../../session/view/what-if-menu.ts';
+import { listNodesFor } from '../../player/operations/nodes.ts';
+import { describeChanges, TRUNK } from '../../player/playback/timeline.ts';
+import { predates } from '../../player/script-version.ts';
+import type { TimelineInfo, ViewModel } from '../../player/view/view-model.ts';
+import { findChoice, SELECT_NODE } from '../../player/view/what-if-menu.ts';
 import type { Address } from '../../sim/index.ts';
 import { withKey } from '../keys/bindings.ts';
 import type { Edit } from '../keys/edits.ts';

@@ -1,6 +1,6 @@
 /** The warnings before the user quits: what would be lost, and the key that saves it. Each fits 80 columns. */
-import { includesChanges, type Timeline, TRUNK } from '../../session/playback/timeline.ts';
-import type { Session } from '../../session/session.ts';
+import { includesChanges, type Timeline, TRUNK } from '../../player/playback/timeline.ts';
+import type { Session } from '../../player/session.ts';
 
 export function describeUnsavedEdits({ recordings }: Session): string {
   if (recordings?.isRecording === 'failing') return 'Not recorded: R tries another file, q again drops bookmarks.';

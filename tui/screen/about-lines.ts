@@ -1,5 +1,5 @@
 /** The description of a scenario as lines. The layout needs their number, to show all of them. */
-import type { RunInfo } from '../../session/view/view-model.ts';
+import type { RunInfo } from '../../player/view/view-model.ts';
 import { ACCENT, PLAIN, type Span } from './style.ts';
 import { wrapWithin } from './width.ts';
 

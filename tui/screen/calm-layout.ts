@@ -2,8 +2,8 @@
  * The layout of the calm screen: a headline of two rows, the picture with its legend, and one list.
  * A tall screen has the tabs and two lists. A wide one also has the gauges and the latest requests.
  */
-import { listHighlights } from '../../session/view/highlights.ts';
-import type { ViewModel } from '../../session/view/view-model.ts';
+import { listHighlights } from '../../player/view/highlights.ts';
+import type { ViewModel } from '../../player/view/view-model.ts';
 import { sumOf } from '../../sim/base/collections.ts';
 import type { Ui } from '../model/ui.ts';
 import { coversResults, listLectureRows } from './lecture-rows.ts';

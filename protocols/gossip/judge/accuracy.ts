@@ -8,7 +8,7 @@ import {
 } from '../../../sim/protocol.ts';
 import { maximum, ratio } from '../../common/numbers.ts';
 import { liveProcesses } from '../../common/world.ts';
-import { estimateOf, hasStopped } from '../extensions/push-sum.ts';
+import { estimateOf, hasStopped } from '../algorithms/push-sum.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
 import { IN_PUSH_SUM_ROUNDS } from './rounds.ts';
 import type { JudgeState } from './state.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { examples } from '../../../cli/commands/command.ts';
-import { commandName } from '../../../platform/process/user.ts';
+import { commandName } from '../../../loader/process/user.ts';
 
 test('examples begin with what the user types', () => {
   expect(examples({}, 'list', 'schema > a.json')).toBe(

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { dashboardFiles, reportRecorded } from '../../../cli/dashboard/files.ts';
 import { Outputs } from '../../../cli/files/outputs.ts';
-import { InputError } from '../../../platform/process/errors.ts';
+import { InputError } from '../../../loader/process/errors.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { Recorder } from '../../../sim/recording/recorder.ts';

@@ -1,7 +1,7 @@
 import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { NO_PROGRESS } from '../../../sim/lesson/progress.ts';
+import { NO_PROGRESS } from '../../../sim/recording/lesson/progress.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { loadSiteRun } from '../../../cli/site/contents.ts';
+import { loadSiteRun } from '../../../extensions/web/cli/contents.ts';
 import { withDigest, withoutDigest } from '../../../sim/recording/digest.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';

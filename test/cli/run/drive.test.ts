@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { drive, playAll } from '../../../cli/run/drive.ts';
-import { InputError, InternalError } from '../../../platform/process/errors.ts';
-import { withRunErrors } from '../../../platform/process/run-errors.ts';
+import { InputError, InternalError } from '../../../loader/process/errors.ts';
+import { withRunErrors } from '../../../loader/process/run-errors.ts';
 import { SetupError, Simulation, SimulationError } from '../../../sim/index.ts';
 import { inShell } from '../../support/cli/fake-shell.ts';
 import { withShell } from '../../support/cli/outside.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { FreshProcess } from '../../../cli/verify/fresh-process.ts';
-import { InternalError } from '../../../platform/process/errors.ts';
-import { outOfMemory } from '../../../platform/process/memory.ts';
+import { InternalError } from '../../../loader/process/errors.ts';
+import { outOfMemory } from '../../../loader/process/memory.ts';
 import { digestRun } from '../../../sim/tools/compare/run-digest.ts';
 import { planFrom } from '../../support/sim/recordings.ts';
 import { type Child, children } from './fake-child.ts';

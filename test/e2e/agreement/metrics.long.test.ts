@@ -1,5 +1,7 @@
 /** All tools give the same value for each row of the table of metrics. */
 import { describe, expect, test } from 'vitest';
+import { toObservation } from '../../../extensions/study/measures.ts';
+import { listWarnings } from '../../../extensions/study/warnings.ts';
 import { explain, search } from '../../../lib/index.ts';
 import { simulate } from '../../../lib/test.ts';
 import { systems } from '../../../protocols/registry.ts';
@@ -8,8 +10,6 @@ import { isWrongResult } from '../../../sim/contract/correct-results.ts';
 import { findCounted, listMetrics, type Metric } from '../../../sim/contract/metric-table.ts';
 import type { Report } from '../../../sim/report/report.ts';
 import { formatQuery, listStatistics } from '../../../sim/scenario/language/measures.ts';
-import { toObservation } from '../../../sim/tools/study/measures.ts';
-import { listWarnings } from '../../../sim/tools/study/warnings.ts';
 import { sample } from '../../support/long.ts';
 import { captureWarnings, runOnce, runStudy, toScenario } from '../../support/sim/tools.ts';
 

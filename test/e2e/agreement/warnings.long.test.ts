@@ -1,13 +1,13 @@
 /** Each row of the table of warnings reaches each tool with the same text, or the table says why not. */
 import { afterAll, describe, expect, test } from 'vitest';
-import { estimateRows } from '../../../cli/study/tables.ts';
+import { stopProcesses } from '../../../extensions/hosted/processes.ts';
+import { estimateRows } from '../../../extensions/study/cli/tables.ts';
+import { listWarnings } from '../../../extensions/study/warnings.ts';
 import { explain, search } from '../../../lib/index.ts';
 import { simulate } from '../../../lib/test.ts';
-import { stopProcesses } from '../../../real/hosted/processes.ts';
-import { computeStatistics } from '../../../session/view/statistics.ts';
+import { computeStatistics } from '../../../player/view/statistics.ts';
 import { formatWarning } from '../../../sim/contract/advice.ts';
 import { findException, findWarnings, WARNINGS } from '../../../sim/report/warnings/table.ts';
-import { listWarnings } from '../../../sim/tools/study/warnings.ts';
 import { captureWarnings, runOnce, runStudy, toScenario } from '../../support/sim/tools.ts';
 import { WARNED_RUNS } from './warned-runs.ts';
 

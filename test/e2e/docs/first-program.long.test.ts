@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { stopProcesses } from '../../../real/hosted/processes.ts';
+import { stopProcesses } from '../../../extensions/hosted/processes.ts';
 import { command, ROOT } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { hasPython } from '../../support/languages.ts';

@@ -1,11 +1,11 @@
 /** The page about teaching fits the lessons as they are. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { hasPassed, initialValues } from '../../../player/lesson/exercise.ts';
+import { runAttemptToEnd } from '../../../player/lesson/exercise-runs.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { formatNumber } from '../../../sim/base/format.ts';
-import { hasPassed, initialValues } from '../../../sim/lesson/exercise.ts';
-import { runAttemptToEnd } from '../../../sim/lesson/exercise-runs.ts';
-import { choiceText, listChoices } from '../../../sim/lesson/question.ts';
+import { choiceText, listChoices } from '../../../sim/recording/lesson/question.ts';
 import { COURSE, lessonNamed } from '../../support/sim/course.ts';
 
 const page = readFileSync('docs/how-to/teach.md', 'utf8');
@@ -27,7 +27,7 @@ it('the lecture quotes steps, questions and right answers', () => {
 
 it('the table of grades is the one of the test in the browser', () => {
   expect(readFileSync('docs/how-to/grade.md', 'utf8')).toContain(
-    readFileSync('test/web/lesson/submission/testdata/homework.txt', 'utf8'),
+    readFileSync('test/extensions/web/browser/lesson/submission/testdata/homework.txt', 'utf8'),
   );
 });
 

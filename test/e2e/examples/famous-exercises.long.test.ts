@@ -4,9 +4,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as famous from '../../../docs/examples/famous/index.ts';
+import { hasPassed, initialValues, toOverrides } from '../../../player/lesson/exercise.ts';
+import { runAttemptToEnd } from '../../../player/lesson/exercise-runs.ts';
 import type { System } from '../../../sim/index.ts';
-import { hasPassed, initialValues, toOverrides } from '../../../sim/lesson/exercise.ts';
-import { runAttemptToEnd } from '../../../sim/lesson/exercise-runs.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 
 test.each([

@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { famousBugs } from '../../../cli/site/gallery.ts';
-import { validateFigures } from '../../../sim/lesson/validate-figures.ts';
+import { famousBugs } from '../../../extensions/web/cli/gallery.ts';
+import { validateFigures } from '../../../player/lesson/validate-figures.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { bookmarksOf } from '../../../sim/recording/recording.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';

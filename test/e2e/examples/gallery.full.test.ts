@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { famousBugs, raftBasics } from '../../../cli/site/gallery.ts';
-import { FAMOUS, famousModules } from '../../../platform/load/famous.ts';
+import { famousBugs, raftBasics } from '../../../extensions/web/cli/gallery.ts';
+import { FAMOUS, famousModules } from '../../../loader/famous.ts';
 import { command } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { raft } from '../../../docs/examples/famous/raft/raft.ts';
+import { runAttemptToEnd } from '../../../player/lesson/exercise-runs.ts';
 import { Simulation } from '../../../sim/index.ts';
-import { runAttemptToEnd } from '../../../sim/lesson/exercise-runs.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
 

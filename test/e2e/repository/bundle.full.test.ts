@@ -9,15 +9,14 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { lendPackages, type SmallRepository, smallRepository } from '../../support/repository.ts';
 
 const PROJECT = [
-  'platform',
+  'loader',
   'cli',
   'lib',
   'protocols',
-  'real',
-  'session',
+  'extensions',
+  'player',
   'sim',
   'tui',
-  'web',
   'scripts',
   'package.json',
   'package-lock.json',

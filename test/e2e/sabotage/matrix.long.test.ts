@@ -4,7 +4,7 @@
  * name, or says why it does not apply. Correct systems are rows too.
  */
 import { afterAll, describe, expect, test } from 'vitest';
-import { stopProcesses } from '../../../real/hosted/processes.ts';
+import { stopProcesses } from '../../../extensions/hosted/processes.ts';
 import { isFull, sample } from '../../support/long.ts';
 import { type Circumstance, COLUMNS, withProgress } from './columns.ts';
 

@@ -1,10 +1,10 @@
 /** The course: its files are whole and lead to each other, and only the right repairs solve its exercises. */
 
 import { describe, expect, test } from 'vitest';
-import { hasPassed, initialValues } from '../../../sim/lesson/exercise.ts';
-import { runAttemptToEnd } from '../../../sim/lesson/exercise-runs.ts';
-import type { SettingValues } from '../../../sim/lesson/progress.ts';
-import { presentQuestion } from '../../../sim/lesson/question.ts';
+import { hasPassed, initialValues } from '../../../player/lesson/exercise.ts';
+import { runAttemptToEnd } from '../../../player/lesson/exercise-runs.ts';
+import type { SettingValues } from '../../../sim/recording/lesson/progress.ts';
+import { presentQuestion } from '../../../sim/recording/lesson/question.ts';
 import { Replay } from '../../../sim/recording/replay.ts';
 import { eachNth, isFull } from '../../support/long.ts';
 import { COURSE, lessonNamed, REPAIRS, recordingNamed } from '../../support/sim/course.ts';

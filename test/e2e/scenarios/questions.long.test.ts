@@ -6,8 +6,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { retries } from '../../../docs/examples/famous/retry-storm/retries.ts';
+import { createLesson } from '../../../player/lesson/lesson.ts';
 import { Simulation } from '../../../sim/index.ts';
-import { createLesson } from '../../../sim/lesson/lesson.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { reportOf } from '../../../sim/report/report.ts';
 import { loadText, SYSTEMS } from '../../support/load-text.ts';

@@ -1,8 +1,8 @@
 /** The starter files survive the edits that a new user makes first, and their sweeps show the laws of their systems. */
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { loadStudy } from '../../../cli/study/load.ts';
-import { STARTERS } from '../../../platform/load/starters.ts';
+import { loadStudy } from '../../../extensions/study/cli/load.ts';
+import { STARTERS } from '../../../loader/starters.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
 import { command, scenario, systems } from '../../support/cli/commands.ts';
 import { inShell, temporaryFolder } from '../../support/cli/fake-shell.ts';

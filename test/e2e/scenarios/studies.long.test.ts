@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
-import { loadStudy } from '../../../cli/study/load.ts';
+import { loadStudy } from '../../../extensions/study/cli/load.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { inShell, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { originalOf } from '../../../extensions/live/originals.ts';
 import { modify, planOf } from '../../../lib/index.ts';
 import { CHORD_RULES } from '../../../lib/modify/changes.ts';
 import * as systems from '../../../lib/systems.ts';
 import { simulate } from '../../../lib/test.ts';
-import { originalOf } from '../../../real/live/originals.ts';
 
 const { chord, gossip } = systems;
 const name = 'mine';

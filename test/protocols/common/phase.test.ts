@@ -1,7 +1,7 @@
 /** With `phase: random`, a fault at a round time gives the textbook's mean. Without it, a study warns. */
 import { describe, expect, test } from 'vitest';
+import { listMarks } from '../../../extensions/study/warnings.ts';
 import { news, supernode, superpeer } from '../../../lib/systems.ts';
-import { listMarks } from '../../../sim/tools/study/warnings.ts';
 import { runOnce, runStudy, toScenario } from '../../support/sim/tools.ts';
 
 const SMALL = 'nodes: 2, duration: 20s, sample: 10s, network: { latency: 1ms }';

@@ -3,7 +3,7 @@
  * from the others, and the oracle is what its clients see: bad results, or a wait for a timeout.
  */
 import { describe, expect, test } from 'vitest';
-import { measureRun } from '../../../sim/tools/study/measures.ts';
+import { measureRun } from '../../../extensions/study/measures.ts';
 import { runText } from '../../support/load-text.ts';
 import { isFull } from '../../support/long.ts';
 import { HEALTHY, measure } from './runs.ts';

@@ -1,6 +1,7 @@
 /** A small healthy scenario of each system with a fault that it repairs, and its metrics as a study reads them. */
+
+import { measureRun } from '../../../extensions/study/measures.ts';
 import type { Metric } from '../../../sim/contract/metric-table.ts';
-import { measureRun } from '../../../sim/tools/study/measures.ts';
 import { runText } from '../../support/load-text.ts';
 
 export const FAULT_AT = '12s';

@@ -1,4 +1,4 @@
-import { plainText } from '../../../session/picture/legend.ts';
+import { plainText } from '../../../player/picture/legend.ts';
 import type { World } from '../../../sim/index.ts';
 import { listLive, type Oracle } from './claims.ts';
 

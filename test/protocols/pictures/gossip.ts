@@ -1,6 +1,6 @@
+import { plainText } from '../../../player/picture/legend.ts';
 import { versionText } from '../../../protocols/gossip/metadata.ts';
 import { formatTime } from '../../../protocols/gossip/show/steps.ts';
-import { plainText } from '../../../session/picture/legend.ts';
 import { type Scene, SECOND, type World } from '../../../sim/index.ts';
 import { type Claim, listAll, listLive, type Oracle, readFacts } from './claims.ts';
 

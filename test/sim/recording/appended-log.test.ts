@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { MAX_RECORDING_BYTES } from '../../../sim/lesson/homework/files.ts';
+import { MAX_RECORDING_BYTES } from '../../../extensions/grading/homework/files.ts';
 import { LogAppender } from '../../../sim/recording/appended-log.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { RecordingTooLarge } from '../../../sim/recording/recording.ts';

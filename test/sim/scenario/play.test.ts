@@ -1,6 +1,6 @@
 /** `play:` in a small system: what it becomes, and each mistake in it. */
 import { describe, expect, test } from 'vitest';
-import { Player } from '../../../session/playback/player.ts';
+import { Player } from '../../../player/playback/player.ts';
 import { problemText } from '../../../sim/scenario/errors/problem.ts';
 import { type LoadOptions, loadScenario } from '../../../sim/scenario/load.ts';
 import { type Control, moveControl, resetControls } from '../../../sim/scenario/play.ts';

@@ -6,7 +6,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import * as sources from '../../../cli/shell/modules.ts';
+import * as sources from '../../../cli/shell/modules';
 import { root } from '../repository.ts';
 
 // Any command makes a new bundle if a source file has changed.

@@ -1,6 +1,7 @@
 /** Students who solve the shipped Chord homework by the definitions of the paper, without a simulation. */
+
+import { createLesson } from '../../../player/lesson/lesson.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { createLesson } from '../../../sim/lesson/lesson.ts';
 import { recordingNamed } from './course.ts';
 
 export const HOMEWORK = recordingNamed('chord-homework');

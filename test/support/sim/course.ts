@@ -1,7 +1,7 @@
 /** The lessons of the course, and what repairs each exercise. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { createLesson, type Lesson } from '../../../sim/lesson/lesson.ts';
-import type { SettingValues } from '../../../sim/lesson/progress.ts';
+import { createLesson, type Lesson } from '../../../player/lesson/lesson.ts';
+import type { SettingValues } from '../../../sim/recording/lesson/progress.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 
 /** The names of its files, in order. */

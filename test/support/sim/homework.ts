@@ -2,10 +2,10 @@
 
 import { deflateRawSync } from 'node:zlib';
 import { zipSync } from 'fflate';
+import type { InputFile } from '../../../extensions/grading/homework/files.ts';
+import { renderHtmlFile, runData } from '../../../extensions/web/page/html.ts';
 import packageJson from '../../../package.json' with { type: 'json' };
-import { renderHtmlFile, runData } from '../../../platform/page/html.ts';
-import type { InputFile } from '../../../sim/lesson/homework/files.ts';
-import { NO_PROGRESS, type StudentProgress } from '../../../sim/lesson/progress.ts';
+import { NO_PROGRESS, type StudentProgress } from '../../../sim/recording/lesson/progress.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { recordAgain } from '../../../sim/recording/recorder.ts';
 import type { Recording, Submission } from '../../../sim/recording/recording.ts';

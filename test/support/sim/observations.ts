@@ -1,6 +1,7 @@
 /** Outcomes of runs, and runs with a known answer. */
+
+import type { RunObservation } from '../../../extensions/study/statistics.ts';
 import { Stream } from '../../../sim/random/stream.ts';
-import type { RunObservation } from '../../../sim/tools/study/statistics.ts';
 
 export const ofValues = (values: readonly (number | null)[]): readonly RunObservation[] =>
   values.map((value) => ({ value, trials: null, isUnended: false }));

@@ -1,7 +1,7 @@
 import { parse, stringify } from 'yaml';
+import { type PreviewResult, runPreview } from '../../../extensions/web/preview.ts';
+import type { Injection } from '../../../player/playback/timeline.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { type PreviewResult, runPreview } from '../../../session/lesson/preview.ts';
-import type { Injection } from '../../../session/playback/timeline.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
 
 export function loaded(text: string, overrides: readonly string[] = []) {

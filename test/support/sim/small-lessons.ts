@@ -1,6 +1,6 @@
 /** Small lessons, written as drafts. */
-import { createLesson } from '../../../sim/lesson/lesson.ts';
-import type { Attempt, SettingValues } from '../../../sim/lesson/progress.ts';
+import { createLesson } from '../../../player/lesson/lesson.ts';
+import type { Attempt, SettingValues } from '../../../sim/recording/lesson/progress.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 
 export const draftText = (lines: string) => `peerscope-recording: 1\nfile: a.yaml\n${lines}\n`;

@@ -1,9 +1,10 @@
 /** Reads studies from texts. */
+
+import { buildStudy, parseStudySettings, type Study } from '../../../extensions/study/study.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { Problems } from '../../../sim/scenario/errors/problem.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
 import { treeFromYaml } from '../../../sim/scenario/syntax/yaml.ts';
-import { buildStudy, parseStudySettings, type Study } from '../../../sim/tools/study/study.ts';
 
 export const SCENARIO = 'system: chord\nduration: 10m\nnodes: 8\nworkload: { lookup: { rate: 1/s } }\n';
 

@@ -1,6 +1,6 @@
 /** Results of studies whose runs have given numbers. */
-import { Results } from '../../../sim/tools/study/results.ts';
-import type { RunResult } from '../../../sim/tools/study/run.ts';
+import { Results } from '../../../extensions/study/results.ts';
+import type { RunResult } from '../../../extensions/study/run.ts';
 import { studyWith } from './studies.ts';
 
 export type Numbers = Pick<RunResult, 'values' | 'unended' | 'broke'>;

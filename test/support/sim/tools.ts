@@ -1,13 +1,13 @@
 /** Gives one scenario to the tools, without their threads and files. */
 import { vi } from 'vitest';
+import { Results } from '../../../extensions/study/results.ts';
+import { executeTask, PlanCache } from '../../../extensions/study/run.ts';
+import { buildStudy, parseStudySettings } from '../../../extensions/study/study.ts';
 import { Simulation, type System } from '../../../sim/index.ts';
 import { reportOf } from '../../../sim/report/report.ts';
 import { Problems } from '../../../sim/scenario/errors/problem.ts';
 import { formatProblems } from '../../../sim/scenario/load.ts';
 import { treeFromYaml } from '../../../sim/scenario/syntax/yaml.ts';
-import { Results } from '../../../sim/tools/study/results.ts';
-import { executeTask, PlanCache } from '../../../sim/tools/study/run.ts';
-import { buildStudy, parseStudySettings } from '../../../sim/tools/study/study.ts';
 import { loadText } from '../load-text.ts';
 
 const only = (system: System) => new Map([[system.name, system]]);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { vi } from 'vitest';
-import { type Files, siteFiles } from '../../../cli/site/site.ts';
+import { type Files, siteFiles } from '../../../extensions/web/cli/site.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { executablePath, launch } from '../../../scripts/browser.ts';
 import { sim } from '../cli/fake-shell.ts';

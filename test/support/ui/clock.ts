@@ -1,4 +1,4 @@
-import type { Clock } from '../../../session/clock.ts';
+import type { Clock } from '../../../player/clock.ts';
 
 /** A clock on the wall that stands until it is moved; everything that was asked for happens on the way, in order. */
 export class TestClock implements Clock {

@@ -1,8 +1,8 @@
 /** Recordings in memory, for sessions without a terminal: what is written is read again, as a file is. */
 
-import type { RecordingFiles } from '../../../session/recording/recording-session.ts';
+import { createLesson, type Lesson } from '../../../player/lesson/lesson.ts';
+import type { RecordingFiles } from '../../../player/recording/recording-session.ts';
 import type { System } from '../../../sim/index.ts';
-import { createLesson, type Lesson } from '../../../sim/lesson/lesson.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import { recordingText } from '../../../sim/recording/write.ts';

@@ -1,10 +1,10 @@
 /** What panels and pictures are given, from a real run that has come so far. */
 
-import { Player } from '../../../session/playback/player.ts';
-import { REAL_TIME } from '../../../session/playback/speed.ts';
-import { computeStatistics } from '../../../session/view/statistics.ts';
-import { Texts } from '../../../session/view/texts.ts';
-import { buildViewModel, type ViewModel } from '../../../session/view/view-model.ts';
+import { Player } from '../../../player/playback/player.ts';
+import { REAL_TIME } from '../../../player/playback/speed.ts';
+import { computeStatistics } from '../../../player/view/statistics.ts';
+import { Texts } from '../../../player/view/texts.ts';
+import { buildViewModel, type ViewModel } from '../../../player/view/view-model.ts';
 import type { OperationRecord, Plan } from '../../../sim/index.ts';
 import type { Scenario } from '../../../sim/scenario/load.ts';
 import { initialScreen, type Ui } from '../../../tui/model/ui.ts';

@@ -3,7 +3,7 @@
  * changes only if the UI does.
  */
 import { Simulation } from '../../../sim/index.ts';
-import type { LessonDetails } from '../../../sim/lesson/course.ts';
+import type { LessonDetails } from '../../../sim/recording/lesson/course.ts';
 import { type BookmarkText, recordRun } from '../../../sim/recording/recorder.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import type { ControlsOptions } from '../../../tui/controls.ts';

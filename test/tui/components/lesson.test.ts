@@ -1,7 +1,7 @@
 /** The panel of a lesson: guesses, reasons, the exercise, and the way to the next lesson. */
 import { expect, test } from 'vitest';
-import type { LessonProgress } from '../../../session/lesson/progress.ts';
-import type { LessonDetails } from '../../../sim/lesson/course.ts';
+import type { LessonProgress } from '../../../player/lesson/progress.ts';
+import type { LessonDetails } from '../../../sim/recording/lesson/course.ts';
 import { Lesson } from '../../../tui/components/lesson.tsx';
 import type { Ui } from '../../../tui/model/ui.ts';
 import { at } from '../../support/ui/open-scenario.ts';

@@ -1,7 +1,7 @@
 /** On the detailed screen, the first wrong result stays while the run goes on, until the user acts on it. */
 import { expect, test } from 'vitest';
 import type { ControlsOptions } from '../../../tui/controls.ts';
-import { greetings } from '../../session/open.ts';
+import { greetings } from '../../player/open.ts';
 import { at, openScenario, SMALL } from '../../support/ui/open-scenario.ts';
 
 /** The greetings at 2 s and at 4 s fail. */

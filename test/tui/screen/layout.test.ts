@@ -1,7 +1,7 @@
 /** Which panels the detailed screen has, and which ones `tab` visits. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { ViewModel } from '../../../session/view/view-model.ts';
+import type { ViewModel } from '../../../player/view/view-model.ts';
 import type { Ui } from '../../../tui/model/ui.ts';
 import { arrangePanels, focusOrder } from '../../../tui/screen/layout.ts';
 import type { Size } from '../../../tui/screen/surface.ts';

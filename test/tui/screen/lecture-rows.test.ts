@@ -1,6 +1,6 @@
 /** What a teacher types is what the class sees. */
 import { expect } from 'vitest';
-import { readDraft, recordDraft } from '../../../platform/load/draft.ts';
+import { readDraft, recordDraft } from '../../../loader/draft.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { bookmarksOf, type Recording } from '../../../sim/recording/recording.ts';
 import { recordingText } from '../../../sim/recording/write.ts';

@@ -1,5 +1,5 @@
 /** Finds a path at right angles between two processes, around all boxes and names. */
-import type { Point } from '../../../session/picture/scene-layout.ts';
+import type { Point } from '../../../player/picture/scene-layout.ts';
 import { type Anchor, type Area, type Board, DIRECTIONS, joinCorners, type Path } from './board.ts';
 
 /** Whether a path may enter a cell in one direction, and leave it in another. */

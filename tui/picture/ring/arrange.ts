@@ -2,8 +2,8 @@
  * The layout of a ring with callouts. The lines are inside. The words are
  * outside, each right beside the symbol of its node.
  */
-import { drawPartitions } from '../../../session/picture/partitions.ts';
-import type { ShownScene } from '../../../session/picture/scene.ts';
+import { drawPartitions } from '../../../player/picture/partitions.ts';
+import type { ShownScene } from '../../../player/picture/scene.ts';
 import {
   between,
   distance,
@@ -15,8 +15,8 @@ import {
   type Stroke,
   straight,
   type Viewport,
-} from '../../../session/picture/scene-layout.ts';
-import type { ViewModel } from '../../../session/view/view-model.ts';
+} from '../../../player/picture/scene-layout.ts';
+import type { ViewModel } from '../../../player/view/view-model.ts';
 import type { Address } from '../../../sim/index.ts';
 import type { Ui } from '../../model/ui.ts';
 import { clip, widthOf } from '../../screen/width.ts';

@@ -1,5 +1,5 @@
 // An id server for `maelstrom test`, with the sabotage that its argument names.
-const node = require('../../../real/maelstrom/testdata/node.cjs');
+const node = require('../../../extensions/maelstrom/testdata/node.cjs');
 
 const after = Number(process.argv[3]);
 let asked = 0;

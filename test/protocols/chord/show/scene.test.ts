@@ -1,9 +1,9 @@
 // The view and the scene of given rings, in full. `-u` writes the new text.
 
 import { describe, expect, test } from 'vitest';
+import { plainText } from '../../../../player/picture/legend.ts';
 import { chord } from '../../../../protocols/chord/index.ts';
 import type { ChordTypes, Operation } from '../../../../protocols/chord/types.ts';
-import { plainText } from '../../../../session/picture/legend.ts';
 import type { Arrow, Scene, SceneFocus, ViewFocus } from '../../../../sim/protocol.ts';
 import { sections } from '../../../support/protocols/words.ts';
 import { at, openScenario } from '../../../support/ui/open-scenario.ts';

@@ -1,8 +1,8 @@
 /** The picture of one update among many publishers. Its oracle is what the peers store in a real run. */
 import { expect, test } from 'vitest';
+import { plainText } from '../../../../player/picture/legend.ts';
 import { liveProcesses } from '../../../../protocols/common/world.ts';
 import { gossip } from '../../../../protocols/gossip/index.ts';
-import { plainText } from '../../../../session/picture/legend.ts';
 import { SECOND, Simulation } from '../../../../sim/index.ts';
 import { loadText } from '../../../support/load-text.ts';
 import { momentOf } from '../../../support/protocols/scenarios.ts';

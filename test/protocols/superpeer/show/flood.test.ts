@@ -1,8 +1,8 @@
 // The picture and the metrics of a flood, against a breadth-first search.
 
 import { expect, test } from 'vitest';
+import { plainText } from '../../../../player/picture/legend.ts';
 import { superpeer } from '../../../../protocols/superpeer/index.ts';
-import { plainText } from '../../../../session/picture/legend.ts';
 import { fc, test as property } from '../../../support/property.ts';
 import { at, openScenario } from '../../../support/ui/open-scenario.ts';
 

@@ -1,7 +1,7 @@
 /** The oracle is a second run, whose fault comes just after a check instead of just before it. */
 import { describe, expect, test } from 'vitest';
+import { listMarks } from '../../../../extensions/study/warnings.ts';
 import { news, supernode, superpeer } from '../../../../lib/systems.ts';
-import { listMarks } from '../../../../sim/tools/study/warnings.ts';
 import { runStudy, toScenario } from '../../../support/sim/tools.ts';
 
 const LOAD = '{ rate: 8/s, from: 4s, until: 8s }';

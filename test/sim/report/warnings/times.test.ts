@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { measureRun } from '../../../../sim/tools/study/measures.ts';
+import { measureRun } from '../../../../extensions/study/measures.ts';
 import { runText } from '../../../support/load-text.ts';
 import { collectWarnings } from '../../../support/sim/warnings.ts';
 

@@ -5,7 +5,7 @@ import { formatSteps } from '../../../../sim/tools/why/trace-text.ts';
 import { withFamousSystems } from '../../../support/sim/famous.ts';
 import { explained, planIn, questionIn } from '../../../support/sim/why.ts';
 
-const BUGS = readdirSync('cli/lesson/archive/0.4.0/famous');
+const BUGS = readdirSync('extensions/grading/archive/0.4.0/famous');
 /** Their faulty step is one of many equal retries: the last one at which the fix still comes in time. */
 const REPEATED = ['retry-storm', 'two-phase-commit'];
 const MAX_LINES = 80;

@@ -1,0 +1,95 @@
+/** `export`: writes a run for other tools. */
+
+import type { ExportOptions } from '../../../cli/commands/tools.ts';
+import { LineFile } from '../../../cli/files/line-file.ts';
+import { Outputs, type OutputTarget } from '../../../cli/files/outputs.ts';
+import { warnOfUnusedParts } from '../../../cli/replay/unused-parts.ts';
+import { checkNames, transcriptChoice } from '../../../cli/run/answers.ts';
+import { playAll } from '../../../cli/run/drive.ts';
+import { EXIT, type ExitCode, exitAfter } from '../../../cli/shell/exit-code.ts';
+import type { Shell } from '../../../cli/shell/shell.ts';
+import { resolveLesson } from '../../../loader/find.ts';
+import { InputError, invalidOption } from '../../../loader/process/errors.ts';
+import { withRunErrors } from '../../../loader/process/run-errors.ts';
+import { loadRun } from '../../../loader/run.ts';
+import { escapeLine } from '../../../sim/base/escape.ts';
+import { counted } from '../../../sim/base/format.ts';
+import { formatDuration, parseDuration, type Simulation } from '../../../sim/index.ts';
+import { textContextOf } from '../../../sim/steps/text.ts';
+import { mermaidDiagram } from '../mermaid.ts';
+import { perfettoLines } from '../perfetto.ts';
+import { shivizLines } from '../shiviz.ts';
+import { filterTimeline, type Timeline, TimelineWriter } from '../timeline.ts';
+
+interface ExportResult {
+  readonly lines: Iterable<string>;
+  /** For the user: what is in the file. */
+  readonly about: string;
+}
+
+const FORMATS = {
+  perfetto: (timeline: Timeline, simulation: Simulation): ExportResult => ({
+    lines: perfettoLines(timeline, simulation),
+    about: `${counted(timeline.steps.length, 'step')}; open it at https://ui.perfetto.dev`,
+  }),
+  shiviz: (timeline: Timeline, simulation: Simulation): ExportResult => ({
+    lines: shivizLines(timeline, textContextOf(simulation)),
+    about: `${counted(timeline.steps.length, 'step')}; open it at https://bestchai.bitbucket.io/shiviz`,
+  }),
+  mermaid: (timeline: Timeline, simulation: Simulation): ExportResult => {
+    const { lines, rows, leftOut } = mermaidDiagram(timeline, simulation);
+    const rest = leftOut === 0 ? '' : `; ${counted(leftOut, 'other')} left out: choose with --from, --until and --who`;
+    return { lines, about: `${counted(rows, 'row')}${rest}` };
+  },
+};
+
+type Format = keyof typeof FORMATS;
+
+const BATCH = 5_000;
+
+export async function exportRun(given: string, options: ExportOptions, shell: Shell): Promise<ExitCode> {
+  const wanted = (Object.keys(FORMATS) as Format[]).filter((format) => options[format] !== undefined);
+  if (wanted.length === 0) throw new InputError('Which format? Add --perfetto, --shiviz or --mermaid with a file');
+  const file = resolveLesson(given, shell.env);
+  const { make, limitUs, seed, recording } = await loadRun(file, options, shell);
+  warnOfUnusedParts(file, recording, 'export', shell);
+  const outputs = new Outputs({ 'the file itself': file }, options, shell);
+  const targets = new Map<Format, OutputTarget>();
+  for (const format of wanted) {
+    const target = await outputs.reserve(`--${format}`, options[format], `${format} file`);
+    if (target !== null) targets.set(format, target);
+  }
+  const writer = new TimelineWriter(parseFrom(options.from, limitUs));
+  const { simulation, step } = withRunErrors({ seed }, file, () => make(writer));
+  checkNames(options, simulation);
+  const batch = () => {
+    for (let i = 0; i < BATCH; i++) if (!step(limitUs)) return false;
+    return true;
+  };
+  const signal = await playAll([batch], shell);
+  if (signal !== null) return exitAfter(signal);
+  checkNames(options, simulation);
+  const { only } = transcriptChoice(options);
+  const processes = new Set(only.map((name) => simulation.world.named(name)?.address ?? -1));
+  const timeline = only.length === 0 ? writer : filterTimeline(writer, processes);
+  for (const [format, target] of targets) {
+    const { lines, about } = FORMATS[format](timeline, simulation);
+    write(target, lines, format);
+    shell.err.write(`${escapeLine(target.path)}: ${about}\n`);
+  }
+  return EXIT.ok;
+}
+
+function write(target: OutputTarget, lines: Iterable<string>, format: Format): void {
+  const file = new LineFile(`--${format}`, target);
+  for (const line of lines) file.writeLine(line);
+  file.close();
+  const incomplete = file.incomplete(() => null);
+  if (incomplete !== null) throw new InputError(`--${format}: ${incomplete.file} is incomplete: ${incomplete.why}`);
+}
+
+function parseFrom(from: string | undefined, limitUs: number): number {
+  const us = parseDuration(from ?? '0');
+  if (us !== null && us < limitUs) return us;
+  throw invalidOption('--from', from, `a time before the end at ${formatDuration(limitUs)}`);
+}

@@ -1,0 +1,121 @@
+/**
+ * Grades exercises and challenges by running them again with the student's values. The results that
+ * a submission claims are never trusted.
+ */
+
+import { exercisePanel, hasPassed } from '../../player/lesson/exercise.ts';
+import { type FullExercise, runAttemptToEnd } from '../../player/lesson/exercise-runs.ts';
+import type { System } from '../../sim/contract/system.ts';
+import { formatContractViolation } from '../../sim/engine/contract-violation.ts';
+import { Simulation } from '../../sim/engine/simulation.ts';
+import type { Attempt } from '../../sim/recording/lesson/progress.ts';
+import { injectionsOf } from '../../sim/recording/recording.ts';
+import { evaluateExpectations } from '../../sim/report/expectations/assess.ts';
+import { overallOutcome } from '../../sim/report/expectations/result.ts';
+import type { Plan } from '../../sim/scenario/plan.ts';
+import { moveControl, resetControls } from '../../sim/scenario/play.ts';
+import { pinVersion } from '../../sim/scenario/version.ts';
+import type { AssignedScenario } from './assignments.ts';
+import { areValuesAllowed } from './grade-answers.ts';
+import { type Grader, type LoadedRun, loadRun } from './grader.ts';
+
+export interface GoalGrade {
+  readonly result: 'reached' | 'missed' | 'not tried';
+  /**
+   * For an exercise: the number of attempts up to the first success, or of all if none succeeded.
+   */
+  readonly attempts: number | null;
+  /** The values of the successful attempt, or else of the last one. */
+  readonly values: readonly string[];
+  /** Why the result does not count, if the reason is not a sign of forgery. */
+  readonly remark?: string;
+  /** Claims of the submission that no UI could have produced. */
+  readonly falseClaims: readonly string[];
+}
+
+/**
+ * An attempt does not say which version made it. The newest version that confirms its result counts.
+ * @param versions those that the student may have used, newest first.
+ */
+export function gradeExercise(
+  exercise: FullExercise,
+  versions: readonly string[],
+  claimed: readonly Attempt[],
+  system: System,
+  { cache, budget }: Pick<Grader, 'cache' | 'budget'>,
+): GoalGrade {
+  const repeat = ({ values }: Attempt, version: string) => {
+    const key = JSON.stringify([exercise, version, values]);
+    const found = cache.attempts.get(key) ?? runAttemptToEnd({ ...exercise, version }, values, system, budget);
+    cache.attempts.set(key, found);
+    return found;
+  };
+  const falseClaims = new Set<string>();
+  const attempts: Attempt[] = [];
+  for (const claim of claimed) {
+    if (!areValuesAllowed(exercise, claim.values)) {
+      falseClaims.add('an attempt has values that the exercise does not allow');
+      continue;
+    }
+    const confirming = versions.find((version) => hasPassed(repeat(claim, version)) === hasPassed(claim));
+    const found = repeat(claim, confirming ?? versions[0]);
+    attempts.push(found);
+    if (hasPassed(found)) break;
+    if (hasPassed(claim)) falseClaims.add('it says that an attempt reached the goal, but that attempt fails');
+  }
+  const last = attempts.at(-1);
+  return {
+    result: last === undefined ? 'not tried' : hasPassed(last) ? 'reached' : 'missed',
+    attempts: attempts.length,
+    values: last === undefined ? [] : exercisePanel(exercise, last.values, [last]).tries[0].changes,
+    falseClaims: [...falseClaims],
+  };
+}
+
+/**
+ * Starts from the challenge in the teacher's scenario, and applies the student's positions only to
+ * the controls that the challenge allows to move.
+ */
+export async function gradeChallenge(
+  submission: LoadedRun,
+  title: string,
+  assigned: AssignedScenario,
+  grader: Grader,
+): Promise<GoalGrade> {
+  // Later corrections of the simulator must not change an old grade.
+  const load = (overrides: readonly string[]) =>
+    loadRun(pinVersion({ ...submission.recording, ...assigned, overrides }), grader);
+  const positionsOf = ({ scenario }: LoadedRun) => scenario.play?.controls.map(({ at }) => at) ?? [];
+  const { play } = (await load(assigned.overrides)).scenario;
+  const challenge = play?.challenges.find((each) => each.title === title);
+  const missed = { result: 'missed', attempts: null, values: [], falseClaims: [] } as const;
+  if (play === undefined || challenge === undefined) return { ...missed, falseClaims: ['there is no such challenge'] };
+  const positions = positionsOf(submission);
+  const values: string[] = [];
+  let overrides = resetControls(assigned.overrides, play, challenge.start);
+  for (const [index, { name, positions: all }] of play.controls.entries()) {
+    const at = positions[index] ?? null;
+    if (!challenge.move.includes(name) || at === null || at >= all.length) continue;
+    overrides = moveControl(overrides, play, index, at);
+    values.push(`${name}: ${all[at].label}`);
+  }
+  const allowed = await load([...overrides, challenge.goal]);
+  const { recording } = submission;
+  const others = resetControls(recording.overrides, play).filter((edit) => edit !== `version=${recording.engine}`);
+  const isFair =
+    `${positionsOf(allowed)}` === `${positions}` &&
+    allowed.plan.seed === submission.plan.seed &&
+    others.every((edit) => assigned.overrides.includes(edit));
+  if (!isFair) return { ...missed, values, remark: 'it changes more than the challenge allows' };
+  if (injectionsOf(recording).length > 0) return { ...missed, values, remark: 'manual changes do not count' };
+  const isReached = meetsExpectations(allowed.plan, grader);
+  return { ...missed, values, result: isReached ? 'reached' : 'missed' };
+}
+
+/** @throws Error on a contract violation. */
+function meetsExpectations(plan: Plan, { budget }: Grader): boolean {
+  const simulation = new Simulation(plan);
+  budget.runToEnd(simulation);
+  if (simulation.breakdown !== null) throw new Error(formatContractViolation(simulation.breakdown));
+  return overallOutcome(evaluateExpectations(simulation)) === 'passed';
+}

@@ -1,0 +1,52 @@
+/** What the grading of one file works with. */
+
+import type { Budget } from '../../player/lesson/budget.ts';
+import type { System } from '../../sim/contract/system.ts';
+import type { Attempt } from '../../sim/recording/lesson/progress.ts';
+import type { Recording } from '../../sim/recording/recording.ts';
+import { shortProblemText } from '../../sim/scenario/errors/problem.ts';
+import { loadScenario, type Scenario } from '../../sim/scenario/load.ts';
+import type { Plan } from '../../sim/scenario/plan.ts';
+
+export interface Grader {
+  /** The systems that a recording may use. The host may load more of them for it. */
+  systemsFor(recording: Recording): Promise<ReadonlyMap<string, System>>;
+  readonly budget: Budget;
+  readonly cache: GradingCache;
+}
+
+/** Results that the students of a class share. They are not charged to a budget again. */
+export class GradingCache {
+  /** By exercise and values. */
+  readonly attempts = new Map<string, Attempt>();
+  /** The digests of the recordings that have replayed identically, without their students' data. */
+  readonly replayed = new Set<string>();
+}
+
+export interface LoadedRun {
+  readonly recording: Recording;
+  readonly plan: Plan;
+  readonly scenario: Scenario;
+}
+
+/** Reads no data file: a recording has their contents. @throws Error that names the first problem. */
+export async function loadRun(recording: Recording, grader: Grader): Promise<LoadedRun> {
+  const { scenario, overrides, seed } = recording;
+  const loaded = loadScenario(scenario.text, {
+    file: scenario.file,
+    systems: await grader.systemsFor(recording),
+    overrides,
+    stored: true,
+    checkSize: grader.budget.requireProcesses,
+    ...(seed === null ? {} : { seed }),
+  });
+  if (loaded.ok) return { recording, plan: loaded.plan, scenario: loaded.scenario };
+  const [problem] = loaded.problems;
+  const where = problem.line === null ? '' : `line ${problem.line}, `;
+  // Without the list of known systems, which is not the same in both UIs.
+  const what =
+    problem.path === 'system'
+      ? `system: found ${problem.found}; --systems names a module with your own`
+      : shortProblemText(problem);
+  throw new Error(`its scenario cannot be read: ${where}${what}`);
+}

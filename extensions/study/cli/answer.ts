@@ -1,0 +1,129 @@
+/** The answer of a study: what its settings did to the main measure in one sentence, and then to a few others. */
+import { maxOf, minOf } from '../../../sim/base/collections.ts';
+import { listSome } from '../../../sim/files/reading.ts';
+import { displayEstimate } from '../format.ts';
+import type { Results } from '../results.ts';
+import { adviseRepeat, type Change, findLargest, mergeVerdicts } from './changes.ts';
+import { type Column, listChanges, type Summary } from './summary.ts';
+
+/** Of a longer sweep, the answer names both ends, the minimum and the maximum. */
+const MAX_LEVELS = 5;
+const MAX_OTHERS = 3;
+
+/** Empty for a study that has only the shares of a distribution. */
+export function stateAnswer({ all, subjects }: Summary, results: Results): string {
+  if (all.length === 0) return '';
+  const [main, ...others] = subjects;
+  const { cells, distributions, named } = results.study;
+  const isFlat = main === undefined || (listChanges(main).length > 0 && !hasVerdict(main, 'change'));
+  return [
+    results.missing().length > 0 ? 'Answer so far:' : 'Answer:',
+    main === undefined ? describeNoChange(all) : `${describeMain(main)}.`,
+    isFlat && (distributions.length > 0 || cells[0].timesUs.length > 0) && 'The curves may still differ.',
+    listOthers(others, named.length > 0),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+const hasVerdict = (column: Column, verdict: Change['verdict']) =>
+  listChanges(column).some((change) => change.verdict === verdict);
+
+function describeNoChange(columns: readonly Column[]): string {
+  const names = columns.filter((each) => hasVerdict(each, 'unclear')).map(({ name }) => name);
+  if (names.length === 0) return 'all changes are negligible.';
+  return `these runs show no clear change, but cannot rule one out in ${listSome(names, MAX_OTHERS)}.`;
+}
+
+/** The largest changes come first, so the end of the list hides only smaller ones. */
+function listOthers(columns: readonly Column[], areNamed: boolean): string {
+  const texts = columns.flatMap((column) => {
+    const verdict = mergeVerdicts(listChanges(column).filter(({ after }) => after.result.needed > 1));
+    return verdict === '' ? [] : `${column.name} (${verdict})`;
+  });
+  if (texts.length === 0) return '';
+  return areNamed ? `Also: ${listSome(texts, MAX_OTHERS)}.` : `Next largest: ${texts.slice(0, MAX_OTHERS).join(', ')}.`;
+}
+
+/** How to decide the unclear changes of the main measure; may be empty. Other measures often have no effect to find. */
+export function stateAdvice({ subjects: [main] }: Summary, results: Results): string {
+  if (main === undefined || results.missing().length > 0) return '';
+  const unclear = listChanges(main).filter(({ verdict }) => verdict === 'unclear');
+  const repeat = adviseRepeat(unclear, maxOf(main.rows.map(({ result }) => result.needed)));
+  if (repeat !== null) return `Try --repeat ${repeat} to decide the unclear changes in ${main.name}.`;
+  const isCensored = unclear.some(({ before, after }) => before.estimate?.unended || after.estimate?.unended);
+  return isCensored ? 'Runs ended before the event. A longer duration may decide what is unclear.' : '';
+}
+
+function describeMain(column: Column): string {
+  const { rows, factors, scale } = column;
+  const name = scale.isMedian ? `the median of ${column.name}` : column.name;
+  if (rows.every(({ estimate }) => estimate === null)) return `${name} has no value`;
+  if (rows.length === 1) return `${name} is ${describeRow(column, 0)}`;
+  const varied = [...new Set(listChanges(column).map(({ factor }) => factor))].sort((a, b) => a - b);
+  if (varied.length > 1) {
+    const hasCaveat = column.entries.some(({ caveat, marks }) => caveat !== '' || marks.length > 0);
+    const changes = joinClauses(varied.map((factor) => describeFactor(column, factor)));
+    return `the change in ${column.name} is ${changes}${hasCaveat ? '; see the caveats in the table' : ''}`;
+  }
+  const values = rows.map(({ estimate }) => (estimate ? displayEstimate(estimate, scale).value : Number.NaN));
+  const known = values.filter((value) => !Number.isNaN(value));
+  const extremes = [values.indexOf(minOf(known)), values.lastIndexOf(maxOf(known))];
+  if (varied.length === 0 || factors.some(({ levels }) => levels.length === 0)) {
+    const [from, to] = extremes.map((row) => describeRow(column, row, rows[row].result.cell.name));
+    return `${name} ranges from ${from} to ${to}; sampled cells are not tested against noise`;
+  }
+  const [factor] = varied;
+  const clauses = rows.flatMap(({ levels }, row) => {
+    if (rows.length > MAX_LEVELS && ![0, rows.length - 1, ...extremes].includes(row)) return [];
+    return describeRow(
+      column,
+      row,
+      row === 0 ? `${factors[factor].name} ${levels[factor].label}` : levels[factor].label,
+    );
+  });
+  return `${name} is ${joinClauses(clauses)}`;
+}
+
+/** `2.39 hops with 32 (+81%)`. A single cell has no level, and shows its interval. */
+function describeRow({ rows, entries, scale }: Column, row: number, level?: string): string {
+  const { value, interval, caveat, marks, changes } = entries[row];
+  const number = rows[row].estimate === null ? 'unknown' : formatQuantity(value, scale.unit);
+  const remarks = [
+    level === undefined && interval,
+    caveat,
+    ...changes.map(({ text, verdict, paired, isEqual }) => {
+      if (verdict === 'unclear' && isEqual) return 'equal so far, but unclear';
+      return scale.isMedian && verdict === 'change' && paired ? `mean ${text}` : text;
+    }),
+    marks.length > 0 && 'see the warning',
+  ].filter(Boolean);
+  return `${number}${level === undefined ? '' : ` with ${level}`}${remarks.length > 0 ? ` (${remarks.join(', ')})` : ''}`;
+}
+
+const formatQuantity = (value: string, unit: string) =>
+  value === 'never' ? '"never"' : `${value} ${unit === 'count' ? '' : unit}`.trim();
+
+/** The largest change by a factor, and the one between the same two levels that is least like it. */
+function describeFactor(column: Column, factor: number): string {
+  const { name } = column.factors[factor];
+  const changes = listChanges(column).filter((change) => change.factor === factor);
+  const largest = findLargest(changes);
+  if (largest.verdict !== 'change')
+    return `${changes.some(({ verdict }) => verdict === 'unclear') ? 'unclear' : 'negligible'} for ${name}`;
+  const sign = Math.sign(largest.size);
+  const other = changes
+    .filter((each) => each !== largest && each.after.levels[factor] === largest.after.levels[factor])
+    .sort((a, b) => sign * (a.size - b.size))
+    .at(0);
+  const nameOthers = ({ after }: Change) =>
+    after.levels
+      .map(({ label }, index) => `${column.factors[index].name} ${label}`)
+      .toSpliced(factor, 1)
+      .join(', ');
+  const [from, to] = [largest.before, largest.after].map(({ levels }) => levels[factor].label);
+  const contrast = other === undefined ? '' : ` (${other.text} with ${nameOthers(other)})`;
+  return `${largest.text} from ${name} ${from} to ${to} with ${nameOthers(largest)}${contrast}`;
+}
+
+const joinClauses = (clauses: readonly string[]) => `${clauses.slice(0, -1).join(', ')}, and ${clauses.at(-1)}`;

@@ -1,0 +1,71 @@
+/**
+ * A plot as a standalone SVG file for a paper, with its own colours, a legend, and common fonts.
+ * Its series also differ in shape, for colour-blind readers.
+ */
+import * as Plot from '@observablehq/plot';
+import { escapeLine } from '../../../sim/base/escape.ts';
+import { escapeHtml } from '../../web/page/html.ts';
+import { buildCurves, isCurve } from '../curves.ts';
+import { heading } from '../format.ts';
+import { buildPanels, type Panel } from '../panels.ts';
+import type { Results } from '../results.ts';
+import { CHARACTER, LEGEND_LINE, type PlotStyle, renderFigure, type Series, seriesName } from './figure.ts';
+
+/** The colours of Okabe and Ito, which almost everybody can tell apart. */
+const COLOURS = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9'];
+const SYMBOLS = ['circle', 'square', 'triangle', 'star', 'cross', 'wye'] as const;
+const INK = '#222222';
+const ATTRIBUTES = {
+  xmlns: 'http://www.w3.org/2000/svg',
+  'font-family': 'Helvetica, Arial, sans-serif',
+  'font-size': '13',
+};
+
+/** The plots of a study. A measure without any value has none, and a warning says why. */
+export function listPlots(results: Results): readonly Panel[] {
+  return [...buildCurves(results), ...buildPanels(results)].filter(({ rows }) => rows.some(({ estimate }) => estimate));
+}
+
+/** `plot-lookups-latency-p99.svg`. */
+export function plotName({ name }: Panel): string {
+  return `plot-${name.replace(/[^\p{L}\p{N}]+/gu, '-')}.svg`;
+}
+
+export function plotFile(panel: Panel): string {
+  const title = `<title>${escapeHtml(escapeLine(panel.name))}</title>`;
+  const paper = '<rect width="100%" height="100%" fill="white" />';
+  return `${renderFigure(panel, paperStyle(panel))
+    .replace('>', () => `>${title}${paper}`)
+    .replaceAll('currentColor', INK)}\n`;
+}
+
+/** It is small, so that its text is still legible in one column of a paper. */
+export function paperStyle(panel: Panel): PlotStyle {
+  const legendWidth = panel.rows.reduce((most, row) => Math.max(most, seriesName(row, panel).length), 0) * CHARACTER;
+  const title = { labelAnchor: 'center', labelArrow: 'none' } as const;
+  const levels = panel.factors[panel.x]?.levels ?? [];
+  const names = levels.some(({ number }) => number === null) ? levels : [];
+  const namesWidth = names.length * Math.max(0, ...names.map(({ label }) => label.length + 1)) * CHARACTER;
+  const plotWidth = Math.max(isCurve(panel) ? 640 : 500, namesWidth + 140);
+  const height = Math.max(310, heading(panel.name, panel.scale).length * CHARACTER + 60);
+  return {
+    attributes: ATTRIBUTES,
+    options: {
+      ...{ width: plotWidth + legendWidth, height, inset: 12 },
+      ...{ marginTop: 24, marginLeft: 70, marginRight: 45 + legendWidth, marginBottom: 50 },
+    },
+    x: { ...title, labelOffset: 42 },
+    y: { ...title, labelOffset: 60 },
+    colours: COLOURS,
+    symbols: SYMBOLS,
+    legend: (series) => series.filter(({ name }) => name !== '').flatMap(legendEntry),
+  };
+}
+
+function legendEntry({ name, colour, symbol }: Series, index: number): readonly Plot.Markish[] {
+  const position = { frameAnchor: 'top-right', dy: index * LEGEND_LINE + 8 } as const;
+  return [
+    Plot.dot([name], { ...position, dx: 24, r: 5, symbol, fill: colour }),
+    Plot.text([name], { ...position, dx: 36, textAnchor: 'start', lineAnchor: 'middle' }),
+  ];
+}

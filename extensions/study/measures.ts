@@ -1,0 +1,189 @@
+import { sumOf } from '../../sim/base/collections.ts';
+import { isCorrected, type Versioned } from '../../sim/contract/corrections.ts';
+import { listMetrics } from '../../sim/contract/metric-table.ts';
+import type { Simulation } from '../../sim/engine/simulation.ts';
+import { evaluateExpectations } from '../../sim/report/expectations/assess.ts';
+import { overallOutcome } from '../../sim/report/expectations/result.ts';
+import { measurePeriods, type SeriesReport, type SeriesValues } from '../../sim/report/metrics/series.ts';
+import { collectStatistics, type RunStatistics } from '../../sim/report/metrics/statistics.ts';
+import { measureMetric, NO_DISTRIBUTION, ON_AVERAGE } from '../../sim/report/metrics/value.ts';
+import { findWarnings, type Warning } from '../../sim/report/warnings/table.ts';
+import {
+  availableMeasures,
+  EXPECTATIONS_MET,
+  formatQuery,
+  listStatistics,
+  type Measure,
+} from '../../sim/scenario/language/measures.ts';
+import type { Plan } from '../../sim/scenario/plan.ts';
+import { collectLatencies, collectMeasures, countFrequencies, type Frequencies } from './frequencies.ts';
+import { computeShares, missingShare, parseShareName } from './shares.ts';
+import type { RunObservation } from './statistics.ts';
+
+/** The measure with such a name; undefined if there is none. */
+export function shareNamed(name: string, known: ReadonlyMap<string, Measure>): Measure | undefined {
+  const share = parseShareName(name);
+  const measure = share === null ? undefined : known.get(`${share.of} mean`);
+  if (share === null || measure === undefined) return undefined;
+  const description = `Share of the values of "${share.of}" that are ${share.value}.`;
+  const of = measure.key?.replace(/ mean$/, '') ?? share.of;
+  const key = measure.key === undefined ? {} : { key: name.replace(share.of, of) };
+  return { ...measure, name, ...key, unit: 'ratio', description, shareOf: `${of} count` };
+}
+
+/** A measure for each bound with its own window, named like the expectation: `lookups correct from 50s`. */
+export function listWindowMeasures(plan: Plan) {
+  return plan.expect.flatMap(({ subject, text, window: time }) => {
+    if (time === undefined || subject.kind !== 'metric' || !isCorrected(plan, 'studiesKeepExpectations')) return [];
+    const key = formatQuery(subject);
+    const measure = availableMeasures(plan.system).get(key);
+    const name = text.slice(0, text.lastIndexOf(': '));
+    return measure === undefined ? [] : { ...measure, name, key, window: name, time };
+  });
+}
+
+/** Every number of a run, by the name of its measure. */
+export type RunValues = Readonly<Record<string, number>>;
+
+export interface RunMeasures {
+  readonly values: RunValues;
+  /** With `measure.every`: the metrics of `measure.metrics` at each time of the series. */
+  readonly series?: SeriesValues;
+  readonly pendingPoints?: SeriesReport['pending'];
+  /** The distributions that `measure.metrics` names without a statistic. */
+  readonly distributions?: Readonly<Record<string, Frequencies>>;
+  /** By `Measure.window`: its metric, and the counts of its trials. Left out if there are none. */
+  readonly windows?: Readonly<Record<string, RunMeasures>>;
+  /** The measures whose time had not ended when the run did. Left out if there are none. */
+  readonly unended?: readonly string[];
+  /** There if no expectation failed, but one was undecided. The run has not met them. */
+  readonly undecided?: true;
+  /** There if the run has met its expectations only because it has none. */
+  readonly expectsNothing?: true;
+  /** By reason: the metrics that have no value. */
+  readonly missing?: Readonly<Record<string, readonly string[]>>;
+  /** Left out if there are none. */
+  readonly warnings?: readonly Warning[];
+}
+
+/** @param isExpected whether the run has the scenario's own expectations. */
+export function measureRun(simulation: Simulation, isExpected: boolean): RunMeasures {
+  const statistics = collectStatistics(simulation);
+  const outcome = isExpected ? overallOutcome(evaluateExpectations(simulation, statistics)) : null;
+  const { values, unended, missing } = measureMetrics(simulation, statistics);
+  const measures = collectMeasures(simulation, statistics.operations);
+  // A later study may take other measures from the same line of the journal.
+  const warnings = findWarnings(simulation, 'study', { statistics, isRead: () => true });
+  return {
+    values: {
+      ...(outcome !== null && { [EXPECTATIONS_MET.name]: Number(outcome === 'passed') }),
+      ...values,
+      ...computeShares(measures),
+    },
+    ...measureCurves(simulation, measures),
+    ...measureWindows(simulation),
+    ...(unended.length > 0 && { unended }),
+    ...(outcome === 'undecided' && { undecided: true }),
+    ...(isExpected && simulation.plan.expect.length === 0 && { expectsNothing: true }),
+    missing,
+    ...(warnings.length > 0 && { warnings }),
+  };
+}
+
+/** Omits what `measureValue` can restore: a count of 0, and the bare name of a distribution. */
+function measureMetrics(simulation: Simulation, statistics: RunStatistics, metrics = listMetrics(statistics.system)) {
+  const values: Record<string, number> = {};
+  const unended: string[] = [];
+  const missing: Record<string, readonly string[]> = {};
+  for (const metric of metrics) {
+    const { name } = metric;
+    const bare = measureMetric(simulation, statistics, name, null);
+    if (bare.isUnended === true) unended.push(name);
+    if (bare.value === null) missing[bare.why] = [...(missing[bare.why] ?? []), name];
+    else if (bare.remark !== ON_AVERAGE) values[name] = bare.value;
+    for (const statistic of listStatistics(metric)) {
+      const { value } = measureMetric(simulation, statistics, name, statistic);
+      if (value !== null && (statistic !== 'count' || value > 0)) values[formatQuery({ name, statistic })] = value;
+    }
+  }
+  return { values, unended, missing };
+}
+
+function measureWindows(simulation: Simulation): Pick<RunMeasures, 'windows'> {
+  const { plan } = simulation;
+  const windows = listWindowMeasures(plan).map((measure) => {
+    const names = [measure.key, ...listTrialCounts(measure, plan)];
+    const metrics = names.flatMap((name) => availableMeasures(plan.system).get(name)?.metric ?? []);
+    return [measure.window, measureMetrics(simulation, collectStatistics(simulation, measure.time), metrics)];
+  });
+  return windows.length === 0 ? {} : { windows: Object.fromEntries(windows) };
+}
+
+/** The part of a run's numbers that has the measure. */
+function selectWindow(run: RunMeasures, { window, key = '', metric }: Measure): RunMeasures {
+  if (window === undefined) return run;
+  return run.windows?.[window] ?? { values: {}, missing: { 'the run lacks that window': [key, metric?.name ?? key] } };
+}
+
+function measureCurves(
+  simulation: Simulation,
+  measures: ReadonlyMap<string, Float64Array>,
+): Pick<RunMeasures, 'series' | 'pendingPoints' | 'distributions'> {
+  const { periods = [], metrics = [] } = simulation.plan.measure ?? {};
+  const distributions = metrics
+    .filter(({ statistic }) => statistic === null)
+    .map(({ name }) => [name, countFrequencies(measures.get(name) ?? collectLatencies(simulation, name))] as const)
+    .filter(([, frequencies]) => frequencies.length > 0);
+  const { values, pending } = measurePeriods(simulation, periods, metrics);
+  return {
+    ...(periods.length > 0 && { series: values }),
+    ...(pending && { pendingPoints: pending }),
+    ...(distributions.length > 0 && { distributions: Object.fromEntries(distributions) }),
+  };
+}
+
+/** The value of a measure; null if the run has none. */
+export function measureValue(values: RunValues, { name, key = name, query }: Measure): number | null {
+  return values[key] ?? values[`${key} mean`] ?? (query?.statistic === 'count' ? 0 : missingShare(values, key));
+}
+
+/** The measures whose sum is the number of trials of a share; none if that is unknown. */
+export function listTrialCounts({ shareOf, metric, query }: Measure, cell: Versioned): readonly string[] {
+  if (shareOf !== undefined) return [shareOf];
+  // A statistic is over the readings of a gauge, and not over the operations.
+  const applies = query?.statistic === null && isCorrected(cell, 'intervalsAllowForFewRuns');
+  return applies && Array.isArray(metric?.countsTrials) ? metric.countsTrials : [];
+}
+
+/** @param run a run that ended early has no values. */
+export function toObservation(
+  run: RunMeasures & { readonly broke?: string },
+  measure: Measure,
+  cell: Versioned = {},
+): RunObservation {
+  if (run.broke !== undefined) return { value: null, trials: null, isUnended: false };
+  const measured = selectWindow(run, measure);
+  const { values, unended = [] } = measured;
+  const { key: name = measure.name } = measure;
+  const counts = listTrialCounts(measure, cell).map((count) => values[count] ?? 0);
+  const trials = name === EXPECTATIONS_MET.name ? 1 : counts.length === 0 ? null : sumOf(counts, Number);
+  // Without its own value, a gauge must not fall back to its mean, nor a share's count to 0.
+  const source = measure.metric?.kind === 'share' ? measure.metric.name : name;
+  const value = name in values || findReason(measured, source) === undefined ? measureValue(values, measure) : null;
+  return { value, trials, isUnended: unended.includes(name) };
+}
+
+/** Why a run has no value of a measure, or no distribution; null if the run has ended early. */
+export function explainMissing(run: RunMeasures, measure: Measure): string | null {
+  const { name, metric } = measure;
+  if (metric === undefined || run.missing === undefined) return null;
+  const isShare = parseShareName(name) !== null && !(metric.name in run.values);
+  return (
+    findReason(selectWindow(run, measure), metric.name) ??
+    (isShare ? 'its values are not a few whole numbers' : NO_DISTRIBUTION)
+  );
+}
+
+function findReason({ missing = {} }: RunMeasures, metric: string): string | undefined {
+  return Object.keys(missing).find((why) => missing[why].includes(metric));
+}

@@ -1,0 +1,14 @@
+/** A recovery time of 0 has two causes: the system had recovered before the clock began, or the fault never broke the property. */
+import { listMetrics } from '../../sim/contract/metric-table.ts';
+import { findAwaited, listOutages } from '../../sim/engine/measure/settling.ts';
+import type { Simulation } from '../../sim/engine/simulation.ts';
+import { isFault } from '../../sim/faults/kinds.ts';
+
+/** The times that would be above 0 if they counted from the first scripted fault. */
+export function listBrokenAfterFault({ plan, watches, judged }: Simulation): readonly string[] {
+  const faultUs = plan.actions.reduce((us, { atUs, action }) => (isFault(action) ? Math.min(us, atUs) : us), Infinity);
+  return listMetrics(plan.system).flatMap(({ name }) => {
+    const outages = listOutages(plan, findAwaited(plan, name, watches), judged).flat();
+    return outages.some(({ sinceUs }) => sinceUs >= faultUs) ? name : [];
+  });
+}

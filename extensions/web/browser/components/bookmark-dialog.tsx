@@ -1,0 +1,86 @@
+/** Adds a bookmark to the session, or edits or deletes one of this moment. */
+import { type FormEvent, useId, useState } from 'react';
+import type { EditableBookmark } from '../../../../player/recording/cues.ts';
+import { formatClock } from '../format.ts';
+import { t } from '../language/t.ts';
+import { Field } from '../lesson/author/field.tsx';
+import type { Act } from '../remote.ts';
+import type { PageState } from '../worker/page-state.ts';
+import { Dialog } from './dialog.tsx';
+import { useUnloadWarning } from './unload.ts';
+
+interface Props {
+  readonly page: PageState;
+  readonly act: Act;
+  readonly onClose: () => void;
+}
+
+const toTexts = ({ title = '', note = '', ask }: Partial<EditableBookmark> = {}) => ({ title, note, ask: ask ?? '' });
+
+export function BookmarkDialog({ page, act, onClose }: Props) {
+  const form = useId();
+  const [edited, setEdited] = useState(page.editableBookmarks.at(0));
+  const [texts, setTexts] = useState(toTexts(edited));
+  const [title, note, ask] = [texts.title, texts.note, texts.ask].map((each) => each.trim());
+  const isChanged = title + note + ask !== '' && JSON.stringify(texts) !== JSON.stringify(toTexts(edited));
+  useUnloadWarning(isChanged);
+  const open = (bookmark: EditableBookmark | undefined) => {
+    setEdited(bookmark);
+    setTexts(toTexts(bookmark));
+  };
+  const remove = (index: number) => {
+    act({ kind: 'deleteBookmark', index });
+    if (index === edited?.index) open(undefined);
+    else if (edited && index < edited.index) setEdited({ ...edited, index: edited.index - 1 });
+  };
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    const target = edited
+      ? ({ kind: 'editBookmark', index: edited.index } as const)
+      : ({ kind: 'bookmark', panel: null } as const);
+    if (isChanged) act({ ...target, title, note, ask: ask || null });
+    onClose();
+  };
+  // As on the dashboard's clock, so that a teacher can copy the time into a draft.
+  const truncatedUs = page.nowUs - (page.nowUs % 1000);
+  return (
+    <Dialog
+      title={t('Bookmark at {time}', { time: formatClock(truncatedUs, 3) })}
+      close={t('Cancel')}
+      onClose={onClose}
+      choices={
+        <button type="submit" form={form} className="main">
+          {t('Done')}
+        </button>
+      }
+    >
+      <form id={form} className="bookmark-form" onSubmit={submit}>
+        <Field label={t('Title')} value={texts.title} onChange={(title) => setTexts({ ...texts, title })} />
+        <Field label={t('Note')} value={texts.note} isLong onChange={(note) => setTexts({ ...texts, note })} />
+        <Field label={t('Question')} value={texts.ask} onChange={(ask) => setTexts({ ...texts, ask })} />
+        {page.bookmarksHere.map(({ index, text }) => (
+          <p key={index}>
+            {t('Already here: {title}', { title: text })}{' '}
+            {page.editableBookmarks
+              .filter((each) => each.index === index && index !== edited?.index)
+              .map((each) => (
+                <button key={each.index} type="button" className="link" disabled={isChanged} onClick={() => open(each)}>
+                  {t('Edit')}
+                </button>
+              ))}{' '}
+            <button type="button" className="link" onClick={() => remove(index)}>
+              {t('Delete')}
+            </button>
+          </p>
+        ))}
+        {edited && (
+          <p>
+            <button type="button" className="link" disabled={isChanged} onClick={() => open(undefined)}>
+              {t('Add another bookmark')}
+            </button>
+          </p>
+        )}
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,40 @@
+/** Faults, joins, the system's reactions, violations and wrong results, the latest first. */
+
+import { isRoster } from '../../../../player/picture/roster.ts';
+import { formatClock } from '../format.ts';
+import { t, tRun } from '../language/t.ts';
+import type { Act } from '../remote.ts';
+import type { PageState } from '../worker/page-state.ts';
+
+/**
+ * Whether the events are open above the requests. The steps of a demonstration or a roster already
+ * tell them, and finger tables or a selected process need the room.
+ */
+export const areEventsInSight = ({ eventRows, isDemonstration, scene, inspected }: PageState) =>
+  eventRows.length > 0 && !isDemonstration && !isRoster(scene) && !scene.showsAllTables && inspected === null;
+
+interface EventsProps {
+  readonly page: PageState;
+  readonly act: Act;
+  readonly isOpen?: boolean;
+}
+
+export function Events({ page: { eventRows }, act, isOpen }: EventsProps) {
+  return (
+    <details className="highlights" open={isOpen}>
+      <summary>{t('Events')}</summary>
+      {eventRows.length === 0 && <p className="hint">{t('No faults yet.')}</p>}
+      <ol className="log">
+        {eventRows.map(({ event, timeUs, text, kind, isWrong }, index) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: one event can have several rows
+          <li key={`${event} ${index}`} className={isWrong ? 'wrong' : ''}>
+            <button type="button" onClick={() => act({ kind: 'goToEvent', event })}>
+              <time>{formatClock(timeUs)}</time>
+              <span>{kind === 'fault' ? <b>{tRun(text)}</b> : tRun(text)}</span>
+            </button>
+          </li>
+        ))}
+      </ol>
+    </details>
+  );
+}

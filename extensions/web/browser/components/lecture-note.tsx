@@ -1,0 +1,44 @@
+/** What a lecture says at this moment: its bookmarks, and where a part starts or ends. */
+import type { LectureView } from '../../../../player/recording/lecture.ts';
+import { t } from '../language/t.ts';
+import { Markup } from '../lesson/markup.tsx';
+
+export function LectureNote({ lecture }: { readonly lecture: LectureView }) {
+  const boundary = describeBoundary(lecture);
+  return (
+    <div className="lecture-note" role="status">
+      {lecture.failed?.map((each) => (
+        <p key={each} className="lost-effect">
+          <strong>{t('The notes may be wrong:')}</strong> {each}
+        </p>
+      ))}
+      {lecture.bookmarks.map(({ title, note, ask }) => (
+        <div key={[title, note, ask].join()}>
+          <p>
+            <strong>{t(title)}</strong>
+            {note && (
+              <>
+                {' '}
+                · <Markup text={note} />
+              </>
+            )}
+          </p>
+          {ask && (
+            <p className="ask">
+              <Markup text={ask} />
+            </p>
+          )}
+        </div>
+      ))}
+      {boundary && <p className="boundary">{boundary}</p>}
+    </div>
+  );
+}
+
+function describeBoundary({ part, parts, boundary }: LectureView): string | null {
+  const values = { n: part ?? 0, all: parts };
+  if (boundary === 'start of lecture') return t('A recorded lecture. Space plays to the next bookmark.');
+  if (boundary === 'start of part') return t('Part {n} of {all} branches off here.', values);
+  if (boundary === 'end of part') return t('End of part {n} of {all}.', values);
+  return boundary && t('End of the lecture.');
+}

@@ -1,0 +1,112 @@
+/** The story or the current event in a sentence, the followed request, and the scenario's description. */
+import { plainText } from '../../../../player/picture/legend.ts';
+import { HEAL, isPartitioned } from '../../../../player/view/what-if-menu.ts';
+import { capitalize } from '../../../../sim/base/format.ts';
+import { isEmbedded } from '../hosting.ts';
+import { t, tRun } from '../language/t.ts';
+import { Markup } from '../lesson/markup.tsx';
+import { Aside } from '../picture/aside.tsx';
+import { StyledText } from '../picture/shapes.tsx';
+import { hasCauseInHeading, StepList } from '../picture/step-list.tsx';
+import { PlayButtons } from '../play/buttons.tsx';
+import type { Act } from '../remote.ts';
+import type { PageState } from '../worker/page-state.ts';
+import { LectureNote } from './lecture-note.tsx';
+import { isPresenting } from './presenting.ts';
+import { listHiddenStopped, StoppedProcesses } from './stopped-processes.tsx';
+
+interface StatusPanelProps {
+  readonly page: PageState;
+  readonly act: Act;
+  /** The user has done nothing yet. */
+  readonly introduces: boolean;
+  /** A narrow window has the steps in its other panel. */
+  readonly hasSteps: boolean;
+}
+
+/** A sentence with more characters gets a smaller font. */
+const LONG_SENTENCE = 52;
+
+export function StatusPanel({ page, act, introduces, hasSteps }: StatusPanelProps) {
+  const { scene, story, about, isOwn, nowUs } = page;
+  const words =
+    story?.sentences.flatMap((sentence, index) => (index === 0 ? sentence : [' ', ...sentence])) ?? scene.now;
+  const isNew = words.length === 0 || (nowUs === 0 && !isOwn && !scene.showsChanges);
+  const { length } = isNew ? about.title : plainText(words);
+  // A demonstration does not repeat its list of steps.
+  const hasDetail = !isNew && !(page.isDemonstration && scene.hasRoute) && !hasCauseInHeading(page);
+  return (
+    <section>
+      <h1 className={length > LONG_SENTENCE ? 'sentence long' : 'sentence'} aria-live={page.playing ? 'off' : 'polite'}>
+        {isNew ? about.title : <StyledText words={words} />}
+      </h1>
+      {page.lecture && <LectureNote lecture={page.lecture} />}
+      <PlayButtons page={page} act={act} />
+      <StepButtons page={page} act={act} />
+      {hasDetail && (
+        <p className="hint detail">
+          <StyledText words={scene.detail} />
+        </p>
+      )}
+      {hasSteps && <StepList page={page} />}
+      {about.parts.length > 0 && (
+        <details className="about" open={introduces}>
+          <summary>{t('About this scenario')}</summary>
+          {about.parts.map(([name, text]) => (
+            <p key={name}>
+              <b>{tRun(name)}:</b> <Markup text={capitalize(t(text))} hasLinks={false} />
+            </p>
+          ))}
+        </details>
+      )}
+
+      {!isNew && !page.isDemonstration && <Aside scene={scene} peers={page.peers} />}
+    </section>
+  );
+}
+
+function StepButtons({ page, act }: Pick<StatusPanelProps, 'page' | 'act'>) {
+  const { held, isOwn } = page;
+  const isSelected = held !== null || isOwn;
+  // A presenter has the buttons for steps beside Play.
+  const hasArrows = !isPresenting(page) && (isSelected || page.hops !== null || page.hasStep);
+  // A selected process has this button among its faults.
+  const offersHeal = isPresenting(page) && page.inspected === null && isPartitioned(page);
+  const stopped = isEmbedded ? [] : listHiddenStopped(page);
+  if (!hasArrows && !isSelected && !offersHeal && stopped.length === 0) return null;
+  return (
+    <nav className="held" aria-label={t('Steps')}>
+      {hasArrows && (
+        <>
+          <button
+            type="button"
+            aria-label={t('Previous step')}
+            onClick={() => act({ kind: 'playStep', direction: -1 })}
+          >
+            ‹
+          </button>
+          <button type="button" aria-label={t('Next step')} onClick={() => act({ kind: 'playStep', direction: 1 })}>
+            ›
+          </button>
+        </>
+      )}
+      {isOwn && (
+        <button type="button" onClick={() => act({ kind: 'why' })}>
+          {t('Why?')}
+        </button>
+      )}
+      {isSelected && (
+        <button type="button" onClick={() => act({ kind: 'hold', answer: null })}>
+          {t('Deselect')}
+        </button>
+      )}
+      {offersHeal && (
+        <button type="button" onClick={() => act({ kind: 'whatIf', action: HEAL.does })}>
+          {tRun(HEAL.text)}
+        </button>
+      )}
+      {stopped.length > 0 && <StoppedProcesses stopped={stopped} act={act} />}
+      <p role="status">{held}</p>
+    </nav>
+  );
+}

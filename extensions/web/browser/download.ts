@@ -1,0 +1,108 @@
+/** Downloads, and exports of the picture as SVG and PNG. */
+import { escapeText } from '../../../sim/base/escape.ts';
+
+export function download(name: string, content: Blob): void {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(content);
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
+}
+
+interface Drawing {
+  readonly text: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** A self-contained copy of an SVG element, with the colours and the font. */
+function serializeDrawing(selector: string): Drawing | null {
+  const drawing = document.querySelector<SVGSVGElement>(selector);
+  if (drawing === null) return null;
+  const copy = drawing.cloneNode(true) as SVGSVGElement;
+  const { width, height: own } = drawing.getBoundingClientRect();
+  addMessages(drawing, copy, own);
+  const height =
+    drawing.id === 'picture' && document.querySelector('.legend.exported') !== null ? addLegend(copy, width, own) : own;
+  copy.setAttribute('width', String(width));
+  copy.setAttribute('height', String(height));
+  const style = document.createElementNS(copy.namespaceURI, 'style');
+  style.textContent = `${readStyles()}
+svg{background:var(--ground);font-family:${getComputedStyle(drawing).fontFamily}}`;
+  copy.prepend(style);
+  const { ground } = document.documentElement.dataset;
+  if (ground !== undefined) copy.dataset.ground = ground;
+  // Labels have users' text, and XML has no way to write most control characters.
+  return { text: escapeText(new XMLSerializer().serializeToString(copy)), width, height };
+}
+
+/** An HTML file has its styles in an element, and a site links to them. */
+function readStyles(): string {
+  const inline = document.querySelector('style')?.textContent;
+  return inline ?? [...document.styleSheets[0].cssRules].map(({ cssText }) => cssText).join('\n');
+}
+
+/** Messages in flight are on a canvas above the picture. */
+function addMessages(drawing: SVGSVGElement, copy: SVGSVGElement, height: number): void {
+  const canvas = drawing.parentElement?.querySelector('canvas');
+  if (canvas == null) return;
+  const image = document.createElementNS(copy.namespaceURI, 'image');
+  image.setAttribute('href', canvas.toDataURL());
+  image.setAttribute('width', '100%');
+  image.setAttribute('height', String(height));
+  copy.append(image);
+}
+
+/** In pixels. `letter` is a generous width of one. */
+const LEGEND = { margin: 12, symbol: 26, row: 26, letter: 8 };
+
+/** Copies the legend of the page below the picture. @returns the new height. */
+function addLegend(copy: SVGSVGElement, width: number, top: number): number {
+  let [x, y] = [LEGEND.margin, top];
+  for (const entry of document.querySelectorAll('.legend.exported li')) {
+    if (getComputedStyle(entry).display === 'none') continue;
+    const length = LEGEND.symbol + LEGEND.letter * entry.textContent.length + LEGEND.margin;
+    if (x + length > width) [x, y] = [LEGEND.margin, y + LEGEND.row];
+    const group = document.createElementNS(copy.namespaceURI, 'g');
+    const text = document.createElementNS(copy.namespaceURI, 'text');
+    group.setAttribute('transform', `translate(${x} ${y})`);
+    text.setAttribute('transform', `translate(${LEGEND.symbol} 15)`);
+    text.setAttribute('fill', 'var(--text)');
+    text.setAttribute('font-size', '14');
+    text.textContent = entry.lastChild?.textContent ?? '';
+    group.append(entry.children[0].cloneNode(true), text);
+    copy.append(group);
+    x += length;
+  }
+  copy.setAttribute('viewBox', `0 0 ${width} ${y + LEGEND.row}`);
+  return y + LEGEND.row;
+}
+
+export function saveSvg(selector: string, name: string): void {
+  const drawing = serializeDrawing(selector);
+  if (drawing !== null) download(name, new Blob([drawing.text], { type: 'image/svg+xml' }));
+}
+
+export async function savePng(name: string): Promise<void> {
+  download(name, await renderPng('#picture'));
+}
+
+export function copyPicture(): Promise<void> {
+  return navigator.clipboard.write([new ClipboardItem({ 'image/png': renderPng('#picture') })]);
+}
+
+/** Twice as large as on the screen, so that it is sharp on paper. */
+async function renderPng(selector: string): Promise<Blob> {
+  const drawing = serializeDrawing(selector);
+  if (drawing === null) throw new Error('There is no picture.');
+  const image = new Image();
+  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(drawing.text)}`;
+  await image.decode();
+  const canvas = document.createElement('canvas');
+  canvas.width = 2 * drawing.width;
+  canvas.height = 2 * drawing.height;
+  canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
+  return new Promise((resolve, reject) => {
+    canvas.toBlob((content) => (content === null ? reject(new Error('The picture is too large.')) : resolve(content)));
+  });
+}

@@ -1,0 +1,40 @@
+/** Saves a run as one HTML file with the simulator in it, as the command `page` does. */
+
+import type { RunData } from '../../../player/run-data.ts';
+import { FORMATS } from '../../../sim/base/formats.ts';
+import { pruneTranslations } from '../translations/prune-translations.ts';
+import { download } from './download.ts';
+import { site } from './hosting.ts';
+
+/** @throws if the site cannot be reached any more. */
+export async function saveHtmlFile(run: RunData, name: string): Promise<void> {
+  const data = JSON.stringify({ format: FORMATS.run, ...run }).replaceAll('<', '\\u003c');
+  const empty = site === undefined ? templateFromDocument() : await fetchTemplate(site);
+  const html = pruneTranslations(empty, run).replace(
+    '</noscript>',
+    (end) => `${end}\n<script type="application/json" id="run">${data}</script>`,
+  );
+  download(`${name}.html`, new Blob([html], { type: 'text/html' }));
+}
+
+/** Whether this HTML file has the run. The values of its controls are in the URL. */
+export function isInDocument(run: RunData): boolean {
+  const own = JSON.parse(document.getElementById('run')?.textContent ?? 'null') as RunData | null;
+  if (own === null || own.recording !== null || run.recording !== null) return own?.recording === run.recording;
+  return own.scenario.text === run.scenario.text && own.seed === run.seed;
+}
+
+/** Script and style must not change, because the content security policy names their hashes. */
+function templateFromDocument(): string {
+  const copy = document.documentElement.cloneNode(true) as HTMLElement;
+  copy.querySelector('#root')?.replaceChildren();
+  copy.querySelector('#run')?.remove();
+  delete copy.dataset.ground;
+  return `<!doctype html>\n${copy.outerHTML}\n`;
+}
+
+async function fetchTemplate(root: string): Promise<string> {
+  const response = await fetch(`${root}one-page.txt`);
+  if (!response.ok) throw new Error(`one-page.txt: ${response.status}`);
+  return response.text();
+}

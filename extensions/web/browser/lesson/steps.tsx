@@ -1,0 +1,88 @@
+/** The row of buttons below a lesson. */
+import { useEffect, useRef } from 'react';
+import type { LessonAction } from '../../../../player/lesson/lesson.ts';
+import { t } from '../language/t.ts';
+import type { Act } from '../remote.ts';
+import type { LessonView } from '../worker/lesson-view.ts';
+import { nextLessonUrl } from './next.tsx';
+
+export function Steps({ lesson, act }: { readonly lesson: LessonView; readonly act: Act }) {
+  const { stop, stops, hasExercise, isOver, question, work } = lesson;
+  const go = (step: LessonAction) => () => act({ kind: 'lesson', step });
+  const here = isOver && hasExercise ? stops : stop;
+  const main = useRef<HTMLButtonElement>(null);
+  const isAnswered = question?.feedback != null && !question.isOpen;
+  // After an answer, Enter continues.
+  useEffect(() => {
+    if (isAnswered) main.current?.focus({ preventScroll: true });
+  }, [isAnswered]);
+  const isPossible = canContinue(lesson);
+  return (
+    <nav className="steps" aria-label={t('Steps of the lesson')}>
+      <button type="button" disabled={stop === 0 && !isOver} onClick={go({ kind: 'back' })}>
+        {t('Back')}
+      </button>
+      <span className="dots">
+        {Array.from({ length: stops + Number(hasExercise) }, (_, index) => (
+          <button
+            // biome-ignore lint/suspicious/noArrayIndexKey: stops have no other identity
+            key={index}
+            type="button"
+            aria-label={index === stops ? t('Exercise') : t('Step {n}', { n: index + 1 })}
+            aria-current={index === here}
+            onClick={go({ kind: 'goTo', stop: index })}
+          />
+        ))}
+      </span>
+      <small>{here === stops ? t('Exercise') : positionText(lesson)}</small>
+      {Object.keys(work.answers).length + work.tries.length > 0 && (isOver || stop === 0) && (
+        <button type="button" className="link" onClick={go({ kind: 'again' })}>
+          {t('Start again')}
+        </button>
+      )}
+      <button
+        ref={main}
+        type="button"
+        className="main"
+        aria-disabled={!isPossible}
+        onClick={isPossible ? go({ kind: 'next' }) : undefined}
+      >
+        {nextActionText(lesson)}
+      </button>
+    </nav>
+  );
+}
+
+function positionText({ part, stop, stops }: LessonView): string {
+  return part !== null && stops === 1 ? t('Part {n}', { n: part }) : t('{n} of {all}', { n: stop + 1, all: stops });
+}
+
+function canContinue({ nextAction, isOnTheWay, isOver, exercise, next }: LessonView): boolean {
+  if (isOnTheWay) return true;
+  if (nextAction === 'an attempt') return exercise?.trying === null && exercise.exceeds === null;
+  if (isOver) return nextLessonUrl(next) !== null;
+  return nextAction !== 'a guess';
+}
+
+function nextActionText({ nextAction, isOnTheWay, explains, question }: LessonView): string {
+  if (isOnTheWay) return t('Skip');
+  if (explains && nextAction !== 'a guess') return t('Why?');
+  switch (nextAction) {
+    case 'a guess':
+      return question?.typed ? t('Answer first') : t('Guess first');
+    case 'next step':
+      return question === null ? t('Next') : t('Show me');
+    case 'the exercise':
+      return t('Exercise');
+    case 'an attempt':
+      return t('Run it');
+    case 'next part':
+      return t('Next part');
+    case 'next lesson':
+      return t('Next lesson');
+    case 'the end':
+      return t('Next');
+    case null:
+      return t('The end');
+  }
+}

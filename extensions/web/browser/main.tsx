@@ -1,0 +1,75 @@
+/**
+ * The entry of the web UI. The run is embedded in the HTML, or encoded in the URL. A standalone
+ * HTML file also embeds the worker's script; the pages of a site share one.
+ */
+import type { ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import type { RunData } from '../../../player/run-data.ts';
+import { parseClock } from '../../../sim/base/parse-clock.ts';
+import { OpenFilePage } from './components/files.tsx';
+import { Page } from './components/page.tsx';
+import { followTheme } from './components/theme.tsx';
+import { isEmbedded, site, version } from './hosting.ts';
+import { drawInLanguage } from './language/choice.ts';
+import { t } from './language/t.ts';
+import { decodeRun, LinkTooLargeError } from './link.ts';
+import { autoplay } from './play/autoplay.ts';
+import { applyUrlOverrides } from './play/url.ts';
+import { RemoteSession } from './remote.ts';
+
+const elementText = (id: string) => document.getElementById(id)?.textContent ?? null;
+
+const workerUrl =
+  site === undefined
+    ? URL.createObjectURL(new Blob([elementText('engine') ?? ''], { type: 'text/javascript' }))
+    : `${site}engine.js`;
+
+/** A URL that ends in `#1:43.6` opens the run at that time. */
+function goToTimeInUrl(session: RemoteSession): void {
+  const timeUs = parseClock(location.hash.slice(1));
+  if (timeUs !== null) session.act({ kind: 'goTo', timeUs });
+}
+
+/**
+ * A link to a lesson that was written in this HTML file. It takes precedence over the embedded run.
+ */
+const hasRunInUrl = () => /^#[\w-]{100,}$/.test(location.hash);
+
+async function start(): Promise<void> {
+  followTheme();
+  const element = document.getElementById('root');
+  if (element === null) return;
+  const root = createRoot(element);
+  let content = (): ReactNode => null;
+  await drawInLanguage(() => root.render(content()));
+  const draw = (next: typeof content) => {
+    content = next;
+    root.render(content());
+  };
+  const show = (run: RunData) => {
+    const session = new RemoteSession(workerUrl, run);
+    draw(() => <Page session={session} />);
+    if (!isEmbedded) autoplay(session);
+    return session;
+  };
+  const here = elementText('run');
+  if (here !== null && !hasRunInUrl()) {
+    const session = show(applyUrlOverrides(JSON.parse(here) as RunData));
+    goToTimeInUrl(session);
+    addEventListener('hashchange', () => (hasRunInUrl() ? location.reload() : goToTimeInUrl(session)));
+    return;
+  }
+  addEventListener('hashchange', () => location.reload());
+  if (location.hash === '') {
+    draw(() => <OpenFilePage engine={version ?? ''} onOpen={show} />);
+    return;
+  }
+  const run = await decodeRun(location.hash.slice(1)).catch((error) =>
+    error instanceof LinkTooLargeError ? 'too large' : null,
+  );
+  if (run === 'too large') draw(() => <p className="waiting">{t('This URL has a run that is too large to open.')}</p>);
+  else if (run !== null) show(applyUrlOverrides(run));
+  else draw(() => <p className="waiting">{t('This URL is incomplete. Copy all of it again.')}</p>);
+}
+
+start();

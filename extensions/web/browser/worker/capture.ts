@@ -1,0 +1,39 @@
+/** The run on the screen at this moment. Links, HTML files and submissions all store this value. */
+import { TRUNK } from '../../../../player/playback/timeline.ts';
+import { bookmarksOn } from '../../../../player/recording/cues.ts';
+import type { RunData } from '../../../../player/run-data.ts';
+import { readMoment } from '../../../../player/steps/step.ts';
+import { NO_PROGRESS } from '../../../../sim/recording/lesson/progress.ts';
+import { withSubmission } from '../../../../sim/recording/lesson/submission.ts';
+import type { SubmissionDetails } from '../../../../sim/recording/recording.ts';
+import { recordingText } from '../../../../sim/recording/write.ts';
+import { requireSession, type WorkerState } from './state.ts';
+
+/** @param sheet makes it a submission. @returns what differs from the run that was opened. */
+export function captureRun(
+  { sheet }: { readonly sheet?: SubmissionDetails | undefined },
+  state: WorkerState,
+): Partial<RunData> {
+  const { session, recordings } = requireSession(state);
+  const { timeline, simulation } = session.player;
+  const { view, lesson } = session.getSnapshot();
+  const given = bookmarksOn(timeline, recordings.bookmarks);
+  const isEdited = given.length !== view.bookmarks.length || given.some((each) => !view.bookmarks.includes(each));
+  const { event, ...after } = readMoment(session.player);
+  const opened = recordings.files.replay?.recording;
+  // A replay pauses at the end of its recording, also on its way to a later moment.
+  const isPastEnd = !lesson && opened && (event > opened.ended.event || after.timeUs > opened.ended.us);
+  const isChanged = isEdited || isPastEnd || timeline !== (recordings.timeline ?? TRUNK);
+  // A lesson opens at one of its steps.
+  const moment = lesson ? { event: null, fingerprint: null } : { event, after, fingerprint: simulation.fingerprint };
+  if (sheet !== undefined) {
+    const branch = isChanged ? recordings.recordingSoFar() : null;
+    const progress = lesson?.state.work ?? NO_PROGRESS;
+    const submission = withSubmission(opened ?? branch ?? recordings.recordingSoFar(), branch, sheet, progress);
+    return { ...moment, recording: recordingText(submission) };
+  }
+  // Only a lecture has the other branches: one that is open, or a run with bookmarks.
+  const isLecture = recordings.lecture !== null || view.bookmarks.length > 0;
+  if (lesson !== null || (timeline === TRUNK && !isChanged && !isLecture)) return moment;
+  return { ...moment, recording: recordingText(isLecture ? recordings.lectureSoFar() : recordings.recordingSoFar()) };
+}

@@ -1,0 +1,49 @@
+/** Turns the run data of an HTML file or a URL into a plan. */
+
+import { createLesson } from '../../../../player/lesson/lesson.ts';
+import type { ReplayedFile } from '../../../../player/recording/recording-session.ts';
+import type { RunData } from '../../../../player/run-data.ts';
+import { explainUnreadable } from '../../../../sim/base/formats.ts';
+import type { Plan } from '../../../../sim/index.ts';
+import { isLecture } from '../../../../sim/recording/lecture.ts';
+import { hasTasks } from '../../../../sim/recording/lesson/submission.ts';
+import { withRecordedOutputs } from '../../../../sim/recording/outputs.ts';
+import { readRecording } from '../../../../sim/recording/read.ts';
+import { bookmarksOf, type RecordingOrigin } from '../../../../sim/recording/recording.ts';
+import { formatProblems, loadScenario, type Scenario } from '../../../../sim/scenario/load.ts';
+import { pinVersion } from '../../../../sim/scenario/version.ts';
+import type { Systems } from './state.ts';
+
+export interface LoadedRun {
+  readonly plan: Plan;
+  readonly scenario: Scenario;
+  readonly origin: RecordingOrigin;
+  /** Null for a scenario without a recording. */
+  readonly replay: ReplayedFile | null;
+}
+
+/** @throws Error with all problems of the scenario or the recording. */
+export function loadRun(run: RunData, systems: Systems): LoadedRun {
+  const problem = explainUnreadable('run', run.format);
+  if (problem !== null) throw new Error(problem);
+  const { engine, scenario: source, seed, overrides, recording: text } = run;
+  const stored = text === null ? null : readRecording(new TextEncoder().encode(text), source.file);
+  // The bookmarks of a submitted moment are notes on the timeline, and not the steps of a lesson.
+  const hasNotes = stored?.sheet && run.event !== null && bookmarksOf(stored).length > 0 && !hasTasks(stored);
+  const recording = hasNotes ? { ...stored, lecture: { startUs: 0, earlier: [], later: [] } } : stored;
+  const origin = recording ?? pinVersion({ engine, scenario: source, seed, overrides });
+  const loaded = loadScenario(origin.scenario.text, {
+    file: origin.scenario.file,
+    systems,
+    overrides: origin.overrides,
+    // Old links and recordings must open. The editor and the commands check new runs strictly.
+    stored: true,
+    ...(origin.seed === null ? {} : { seed: origin.seed }),
+  });
+  if (!loaded.ok) throw new Error(formatProblems(loaded.problems, origin.scenario.text));
+  const { scenario } = loaded;
+  const plan = recording === null ? loaded.plan : withRecordedOutputs(loaded.plan, recording);
+  const lesson = recording && !isLecture(recording) ? createLesson(recording, scenario.title, plan.system) : null;
+  const replay = recording && { file: source.file, recording, lesson };
+  return { plan, scenario, origin, replay };
+}

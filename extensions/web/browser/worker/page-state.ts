@@ -1,0 +1,244 @@
+/**
+ * The serializable state that the worker sends to the UI for each frame. It is derived from the
+ * same session state that the dashboard shows.
+ */
+
+import { nameArguments, parseOperation } from '../../../../player/operations/arguments.ts';
+import { type EventMarker, isWrong } from '../../../../player/playback/event-markers.ts';
+import { type EntryKind, isLostInTransit, type LogEntry } from '../../../../player/playback/log-entry.ts';
+import type { SessionState } from '../../../../player/state.ts';
+import type { ExplanationView } from '../../../../player/view/explainer.ts';
+import { type EventRow, highlightText, isWrongRow, listEventRows } from '../../../../player/view/highlights.ts';
+import {
+  type Filter,
+  findLogStartUs,
+  lastMatching,
+  NO_FILTER,
+  parseFilter,
+} from '../../../../player/view/log-filter.ts';
+import { busiestProcesses, chooseLanes, latestRows, senderRows } from '../../../../player/view/space-time.ts';
+import { countAnswers, countPending, listUnserved } from '../../../../player/view/statistics.ts';
+import type { Texts } from '../../../../player/view/texts.ts';
+import type { TimelineInfo, ViewModel } from '../../../../player/view/view-model.ts';
+import { whatIfChoices } from '../../../../player/view/what-if-menu.ts';
+import { headline } from '../../../../sim/base/format.ts';
+import { ENGINE_VERDICTS } from '../../../../sim/contract/engine-verdicts.ts';
+import { hasJudge, isUnjudged, NOT_JUDGED, NOT_JUDGED_MEANING } from '../../../../sim/contract/no-judge.ts';
+import type { OperationRecord } from '../../../../sim/index.ts';
+import { isRecovery } from '../../../../sim/scenario/label.ts';
+import { splitSentences } from '../../../../sim/tools/why/question.ts';
+import { toFigureView } from './figure-view.ts';
+import { toLessonView } from './lesson-view.ts';
+
+export type PageState = ReturnType<typeof toPageState>;
+export type OperationView = ReturnType<typeof toOperationView>;
+export type MarkerView = ReturnType<typeof toMarkerView>;
+export type BranchView = ReturnType<typeof toBranchView>;
+export type DiagramView = ReturnType<typeof toDiagramView>;
+export type DiagramRow = DiagramView['rows'][number];
+
+const LOG_ROWS = 120;
+const DIAGRAM_ROWS = 40;
+const DIAGRAM_LANES = 6;
+
+/** @param filter selects the events of the log and the diagram, in the dashboard's syntax. */
+export function toPageState(state: SessionState, filter: string) {
+  const { view, pace, selected, explanation, notice, alert, seekProgress } = state;
+  // These contain functions, or more than the UI needs. The rest is sent unchanged.
+  const {
+    texts,
+    suggestions,
+    isGood: _,
+    timeline: __,
+    timelines,
+    statistics,
+    entries,
+    chapters,
+    wrongResults,
+    reactions: ___,
+    script: _script,
+    canReturn: _canReturn,
+    isHostDown: _isHostDown,
+    inspected,
+    followed,
+    ...same
+  } = view;
+  const parsed = parseFilter(filter);
+  const chosen = 'error' in parsed ? NO_FILTER : parsed;
+  return {
+    ...same,
+    selected,
+    seekProgress,
+    notice,
+    alert,
+    lecture: state.lecture,
+    hasUnsavedEdits: state.hasUnsavedEdits,
+    /** Whether the run can play on from its end. */
+    canProlong: view.canProlong || state.lecture?.boundary === 'end of part',
+    about: { ...view.about, title: state.lesson?.lesson.details.title ?? headline(view.about) },
+    playing: pace.playing,
+    /** Virtual time over real time; null at full speed, and hop by hop. */
+    factor: pace.speed.kind === 'time' ? pace.speed.factor * pace.direction : null,
+    /** Null unless the pace is hop by hop. */
+    hops: pace.speed.kind === 'hops' ? pace.speed : null,
+    inspected: inspected && {
+      ...inspected,
+      lastStep: null,
+      accepts: suggestions.listAccepted(inspected.peer.address),
+      proposal: proposeOperation(inspected.peer.address, view),
+      /** Values for the arguments of operations, by their names. They take too long for each frame. */
+      values: pace.playing ? {} : listArgumentValues(inspected.peer.address, view),
+      waitsFor: inspected.waits.map(({ to, text }) => `${texts.name(to)}: ${text}`),
+    },
+    followedId: followed?.id,
+    answers: view.answers.map((record) => toOperationView(record, view)),
+    counts: countAnswers(statistics),
+    pending: countPending(statistics),
+    unserved: listUnserved(statistics),
+    hasJudge: hasJudge(view.texts.system),
+    markers: chapters.map((marker) => toMarkerView(marker, texts)),
+    /** The failures of a branch so far. The outline has those of the trunk. */
+    wrong: (view.timeline.injections.length === 0 ? [] : [...wrongResults, ...chapters.filter(isWrong)])
+      .sort((a, b) => a.event - b.event)
+      .map((marker) => toMarkerView(marker, texts)),
+    eventRows: listEventRows(view)
+      .slice(0, LOG_ROWS)
+      .map((row) => toEventView(row, view)),
+    /** The latest events that pass the filter, oldest first. */
+    log: lastMatching(chosen, entries, texts, LOG_ROWS).map((entry) => toLogRow(entry, texts)),
+    logStartUs: findLogStartUs(view),
+    filterError: 'error' in parsed ? parsed.error : null,
+    spaceTime: toSpaceTimeView(view, chosen, selected),
+    branches: timelines.map((facts) => toBranchView(facts, view)),
+    /** The user's injections on the current timeline. */
+    injections: view.timeline.injections,
+    whatIf: whatIfChoices({ selected, marked: [], message: null }, view),
+    explanation: explanation && toExplanationView(explanation, texts),
+    lesson: state.lesson && toLessonView(state.lesson),
+    figure: state.figure && toFigureView(state.figure),
+  };
+}
+
+/** The line that the dashboard proposes, with its arguments by name. */
+function proposeOperation(address: number, { suggestions, texts }: ViewModel) {
+  const typed = parseOperation(suggestions.proposeOperation(address));
+  if (typeof typed === 'string') return null;
+  const schema = texts.system.operations[typed.operation]?.arguments;
+  // What a script expects at one process would be wrong at another.
+  const { expect: _, ...given } = typed.arguments;
+  const named = schema && nameArguments(schema, given, typed.positional);
+  return typeof named === 'object' ? { operation: typed.operation, arguments: named } : null;
+}
+
+function listArgumentValues(
+  address: number,
+  { operations, suggestions }: ViewModel,
+): Record<string, readonly string[]> {
+  const operationOf = new Map(
+    operations.flatMap((operation) => operation.arguments.map(({ name }) => [name, operation.name])),
+  );
+  return Object.fromEntries(
+    [...operationOf].map(([name, operation]) => [name, suggestions.listValues(address, operation, name)]),
+  );
+}
+
+export function toMarkerView(marker: EventMarker, texts: Texts) {
+  const { timeUs, event, kind } = marker;
+  const detail = kind === 'fault' ? marker.detail : undefined;
+  return {
+    us: timeUs,
+    event,
+    kind,
+    text: texts.marker(marker),
+    property: 'meaning' in marker ? marker.label : null,
+    ...(detail && { isRecovery: isRecovery(detail), target: detail.target, action: detail.kind }),
+    ...(detail?.shortLabel !== undefined && { isChurn: true }),
+  };
+}
+
+function toEventView(row: EventRow, view: ViewModel) {
+  const { event, timeUs, kind } = row;
+  return { event, timeUs, kind, text: highlightText(row, view), isWrong: isWrongRow(row) };
+}
+
+function toLogRow(entry: LogEntry, texts: Texts) {
+  const { event, timeUs, kind, process, peer, rating } = entry;
+  return { event, us: timeUs, kind, at: texts.name(process), from: texts.name(peer), text: texts.entry(entry), rating };
+}
+
+function toSpaceTimeView(view: ViewModel, filter: Filter, selected: number | null) {
+  const latest = latestRows(filter, view, 4 * DIAGRAM_ROWS);
+  const lanes = chooseLanes(latest, selected === null ? [] : [selected], DIAGRAM_LANES);
+  const hasLane = ({ kind, process, peer }: LogEntry) =>
+    lanes.includes(process) && (kind !== 'loss' || lanes.includes(peer));
+  return toDiagramView(latest.filter(hasLane).slice(-DIAGRAM_ROWS), lanes, view.texts);
+}
+
+function toExplanationView(
+  { question, sentences, steps, processes, isFinal, isFailure }: ExplanationView,
+  texts: Texts,
+) {
+  const entries = steps.map(({ entry }) => entry);
+  return {
+    question,
+    ...splitSentences(sentences),
+    steps: steps.map(({ entry: _, ...text }) => text),
+    diagram: toDiagramView(entries, busiestProcesses(entries, processes, DIAGRAM_LANES), texts),
+    isFinal,
+    isFailure: isFailure !== false,
+  };
+}
+
+const SENT: ReadonlySet<EntryKind> = new Set(['message', 'request', 'reply', 'loss']);
+
+function toDiagramView(entries: readonly LogEntry[], lanes: readonly number[], texts: Texts) {
+  const senderRow = senderRows(entries);
+  return {
+    lanes: lanes.map((address) => ({ address, name: texts.name(address) })),
+    rows: entries.map((entry) => ({
+      ...toLogRow(entry, texts),
+      process: entry.process,
+      peer: entry.peer,
+      /** The row from which a message was sent, which may be between two rows; null for other events. */
+      sentAt: SENT.has(entry.kind) ? senderRow(entry) : null,
+      isOnTheWay: entry.kind === 'loss' && isLostInTransit(entry),
+    })),
+  };
+}
+
+function toBranchView({ timeline, frontier, isCurrent, bookmarks }: TimelineInfo, { timelines }: ViewModel) {
+  const inherited = timelines.find((each) => each.timeline.id === timeline.parent)?.timeline.injections ?? [];
+  const own = timeline.injections.filter((injection) => !inherited.includes(injection));
+  return {
+    id: timeline.id,
+    name: timeline.name,
+    parent: timeline.parent,
+    isCurrent,
+    seenUpTo: frontier,
+    bookmarks,
+    /** The injections of this timeline that its parent does not have. */
+    changes: own.map(({ label, afterEvent, atUs }) => ({ text: label, afterEvent, atUs })),
+  };
+}
+
+export function toOperationView(record: OperationRecord, { texts, isGood }: ViewModel) {
+  const { id, issuer, operation, outcome, judgement, startUs, endUs } = record;
+  const verdict = judgement?.verdict ?? null;
+  return {
+    id,
+    at: texts.name(issuer),
+    question: texts.operation(operation),
+    answer: outcome === null ? '' : texts.outcome(outcome),
+    hasOutcome: outcome !== null,
+    verdict,
+    good: verdict !== null && isGood(verdict),
+    meaning:
+      verdict === null
+        ? null
+        : ((texts.system.judge.verdicts[verdict] ?? ENGINE_VERDICTS[verdict])?.description ?? null),
+    ...(isUnjudged(texts.system, judgement?.verdict) && { verdict: NOT_JUDGED, meaning: NOT_JUDGED_MEANING }),
+    why: judgement?.why ?? null,
+    startUs,
+    endUs: endUs ?? startUs,
+  };
+}

@@ -1,0 +1,33 @@
+/** All that a worker keeps between two requests. */
+import type { Clock } from '../../../../player/clock.ts';
+import type { Session } from '../../../../player/session.ts';
+import type { System } from '../../../../sim/index.ts';
+import type { GradeFile } from '../../../grading/homework/grade-file.ts';
+import type { Schema } from './editor/schema.ts';
+
+export type Systems = ReadonlyMap<string, System>;
+
+export interface WorkerState {
+  readonly systems: Systems;
+  readonly clock: Clock;
+  /** Null until an `open` request has succeeded. A worker opens at most one run. */
+  session: Session | null;
+  /** Selects the events of the log and of the diagram. */
+  filter: string;
+  /** The number of previews started so far. Only the latest one continues. */
+  previews: number;
+  /** The JSON Schema of scenarios; null until the editor needs it. */
+  schema: Schema | null;
+  /** Null until a `startGrading` request. */
+  gradeFile: GradeFile | null;
+}
+
+export function createWorkerState(systems: Systems, clock: Clock): WorkerState {
+  return { systems, clock, session: null, filter: '', previews: 0, schema: null, gradeFile: null };
+}
+
+/** @throws Error if no run is open. */
+export function requireSession({ session }: WorkerState) {
+  if (session === null || session.recordings === null) throw new Error('No run is open.');
+  return { session, recordings: session.recordings };
+}

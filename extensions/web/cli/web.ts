@@ -1,0 +1,81 @@
+/** `web`: serves the site on this machine, or writes its files. */
+
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import type { AddressInfo } from 'node:net';
+import { dirname, join } from 'node:path';
+import { parseInteger } from '../../../cli/commands/options.ts';
+import type { WebOptions } from '../../../cli/commands/tools.ts';
+import { EXIT, type ExitCode } from '../../../cli/shell/exit-code.ts';
+import type { Shell } from '../../../cli/shell/shell.ts';
+import { findCode } from '../../../loader/code.ts';
+import { describeError, InputError, tryOrExplain } from '../../../loader/process/errors.ts';
+import { resolveUserPath } from '../../../loader/process/user.ts';
+import { escapeLine, escapeText } from '../../../sim/base/escape.ts';
+import { counted } from '../../../sim/base/format.ts';
+import { type OwnSite, ownSite } from './own-site.ts';
+import { serve } from './serve.ts';
+import { type Files, siteFiles } from './site.ts';
+
+/** @param source the user's own folder. */
+export async function web(source: string | undefined, options: WebOptions, shell: Shell): Promise<ExitCode> {
+  const { build, force, port } = options;
+  if (build === undefined) {
+    const wanted = parseInteger('--port', port, 0);
+    return serveUntilSignal((await buildSite(source, shell)).files, wanted, shell);
+  }
+  const folder = resolveUserPath(build, shell.env);
+  if (force !== true) refuseIfUsed(folder, build);
+  const { files, errors } = await buildSite(source, shell);
+  tryOrExplain(`--build: ${build}`, () => write(files, folder));
+  shell.err.write(`${escapeLine(build)}: ${files.size} files for any web host; the first page is index.html\n`);
+  // A script that publishes the site must notice a missing lesson.
+  return errors.length === 0 ? EXIT.ok : EXIT.wrongInput;
+}
+
+async function buildSite(source: string | undefined, shell: Shell): Promise<OwnSite> {
+  if (source === undefined) {
+    const leaveOut = (reason: string) =>
+      shell.err.write(`${escapeText(reason)}\nThis scenario is left out of the site.\n`);
+    return { files: await siteFiles(await shell.systems(), findCode(shell), leaveOut), errors: [] };
+  }
+  const site = await ownSite(source, shell);
+  for (const message of site.errors) shell.err.write(`${escapeText(message)}\n`);
+  if (site.errors.length > 0)
+    shell.err.write(
+      `${escapeLine(source)} has ${counted(site.errors.length, 'error')}. Everything else is on the site.\n`,
+    );
+  return site;
+}
+
+function refuseIfUsed(folder: string, named: string): void {
+  let names: readonly string[];
+  try {
+    names = readdirSync(folder);
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT') return;
+    throw new InputError(`--build: ${named}: ${code === 'ENOTDIR' ? 'it is not a folder' : describeError(error)}`);
+  }
+  if (names.length > 0) throw new InputError(`--build: ${named} is not empty; --force writes there anyway`);
+}
+
+function write(files: Files, folder: string): void {
+  for (const [name, content] of files) {
+    const file = join(folder, name);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, content);
+  }
+}
+
+async function serveUntilSignal(files: Files, port: number, shell: Shell): Promise<ExitCode> {
+  const server = await serve(files, port).catch((error: NodeJS.ErrnoException) => {
+    const reason = error.code === 'EADDRINUSE' ? 'is in use; choose another with --port' : describeError(error);
+    throw new InputError(`port ${port} ${reason}`);
+  });
+  const address = server.address() as AddressInfo;
+  shell.out.write(`Open http://localhost:${address.port} in a browser. Press Ctrl-C to stop.\n`);
+  await new Promise((resolve) => shell.onSignal(resolve));
+  server.close();
+  server.closeAllConnections();
+  return EXIT.ok;
+}

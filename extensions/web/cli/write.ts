@@ -1,0 +1,34 @@
+import { parse } from 'node:path';
+import type { OutputTarget } from '../../../cli/files/outputs.ts';
+import { writeNew, writeTo } from '../../../cli/files/write.ts';
+import type { Shell } from '../../../cli/shell/shell.ts';
+import { listOutsideFiles } from '../../../loader/data-files.ts';
+import type { Source } from '../../../loader/load.ts';
+import { describeWriteFailure, tryOrExplain } from '../../../loader/process/errors.ts';
+import { portableJoin } from '../../../loader/process/paths.ts';
+import { resolveUserPath } from '../../../loader/process/user.ts';
+import type { LoadedRecording } from '../../../loader/recording.ts';
+import { escapeLine } from '../../../sim/base/escape.ts';
+import { renderPage } from '../page/render.ts';
+
+export async function writePage(run: Source | LoadedRecording, target: OutputTarget, shell: Shell): Promise<void> {
+  const html = await renderPage(run, shell);
+  tryOrExplain(`${target.path}: the HTML file cannot be written`, () => writeTo(target, html), describeWriteFailure);
+  announcePage(run, target.path, html, shell);
+}
+
+/** Names the HTML file after its scenario, with a number if another file has that name. */
+export async function writePageBeside(source: Source, shell: Shell): Promise<void> {
+  const html = await renderPage(source, shell);
+  const { dir, name } = parse(source.path);
+  const write = () => writeNew(resolveUserPath(dir, shell.env), name, '.html', html);
+  const written = tryOrExplain(`${source.path}: its HTML file cannot be written`, write, describeWriteFailure);
+  announcePage(source, portableJoin(dir, written), html, shell);
+}
+
+/** An HTML file gets published, and a stranger's scenario could have named any of the user's files. */
+function announcePage(run: Source | LoadedRecording, path: string, html: string, shell: Shell): void {
+  for (const file of listOutsideFiles('recording' in run ? run.scenario : run))
+    shell.err.write(`warning: ${escapeLine(`${path} contains ${file}, from outside the scenario's folder`)}\n`);
+  shell.err.write(`${escapeLine(path)}: ${(html.length / 1e6).toFixed(1)} MB; open it in a browser\n`);
+}

@@ -1,0 +1,57 @@
+/** A run and the simulator as one HTML file. */
+
+import type { Source } from '../../../loader/load.ts';
+import type { Pace } from '../../../loader/process/pace.ts';
+import type { LoadedRecording } from '../../../loader/recording.ts';
+import { createLesson } from '../../../player/lesson/lesson.ts';
+import { findOpening } from '../../../player/playback/first-failure.ts';
+import { Player } from '../../../player/playback/player.ts';
+import type { RunData } from '../../../player/run-data.ts';
+import { listHostedCode } from '../../../sim/contract/hosting.ts';
+import { isLecture } from '../../../sim/recording/lecture.ts';
+import { checkFileSize, recordingText } from '../../../sim/recording/write.ts';
+import { bundle } from './bundle.ts';
+import { explainRecording, hostedRunData } from './hosted-run.ts';
+import { renderHtmlFile, runData } from './html.ts';
+
+type Run = Source | LoadedRecording;
+
+/**
+ * The HTML of a scenario opens at the first failure, so this plays the run.
+ * @throws InputError if a browser cannot run its code. @throws the reason of an aborted signal.
+ */
+export async function renderPage(run: Run, { signal, onProgress, ...clock }: PageControl): Promise<string> {
+  const turn = async () => {
+    onProgress?.();
+    await clock.turn();
+    signal?.throwIfAborted();
+  };
+  const pace = { nowMs: clock.nowMs, turn };
+  const data = await ('recording' in run ? recordingRun(run, pace) : scenarioRun(run, pace));
+  const html = renderHtmlFile('recording' in run ? run.scenario.title : run.title, data, await bundle(run.code));
+  // `replay` reads such a file too.
+  if (data.recording !== null) checkFileSize(Buffer.byteLength(html));
+  return html;
+}
+
+type PageControl = Pace & { readonly signal?: AbortSignal; readonly onProgress?: () => void };
+
+/** An HTML file would take too long to open at a later event. */
+const MAX_EVENTS = 1_000_000;
+
+async function scenarioRun(source: Source, pace: Pace): Promise<RunData> {
+  const { plan, portable, seed, overrides, path: file, code } = source;
+  const recording = source.recordLecture?.();
+  if (recording) return recordingRun({ file, recording, plan, scenario: source, code }, pace);
+  if (listHostedCode(plan.system).length > 0) return hostedRunData(source, pace);
+  const event = (await findOpening(new Player(plan), pace.turn, MAX_EVENTS))?.event ?? null;
+  return runData(portable, { seed: seed ?? null, overrides, event });
+}
+
+async function recordingRun({ recording, plan, scenario }: LoadedRecording, pace: Pace): Promise<RunData> {
+  const { engine, seed, overrides } = recording;
+  const event = isLecture(recording) || createLesson(recording, scenario.title).stops.length > 0 ? null : 0;
+  const prepared = recording.outputs && { explanations: await explainRecording(plan, recording, pace) };
+  const text = recordingText(recording);
+  return runData(recording.scenario, { engine, seed, overrides, recording: text, event, ...prepared });
+}

@@ -1,0 +1,159 @@
+/** Turns a draft, which a person wrote or edited, into a recording in memory. Its file stays as it is. */
+
+import { dirname } from 'node:path';
+import packageJson from '../package.json' with { type: 'json' };
+import { validateExercise } from '../player/lesson/exercise-runs.ts';
+import { validateAnswers } from '../player/lesson/instance.ts';
+import { createLesson } from '../player/lesson/lesson.ts';
+import { type ReadSource, validateFigures } from '../player/lesson/validate-figures.ts';
+import { placeStops } from '../player/recording/draft-stops.ts';
+import { describeExpectedPanel, isPanel } from '../player/view/panels.ts';
+import { escapeLine } from '../sim/base/escape.ts';
+import { decodeTextLossy } from '../sim/files/text.ts';
+import type { Plan, System } from '../sim/index.ts';
+import { isLecture } from '../sim/recording/lecture.ts';
+import { listFailedExpectations } from '../sim/recording/lost-effect.ts';
+import { findMovedEntry, listEntries } from '../sim/recording/moved-entries.ts';
+import { isRepeatable, withRecordedOutputs } from '../sim/recording/outputs.ts';
+import type { Recording } from '../sim/recording/recording.ts';
+import { compareRuns, losesRealRun, rerecordAll } from '../sim/recording/rerecord.ts';
+import { formatRecordingProblem, locateInBlock, locatePath } from '../sim/recording/source-location.ts';
+import { formatProblems, loadScenario, type Problem } from '../sim/scenario/load.ts';
+import { findChangedTexts } from '../sim/scenario/syntax/prose.ts';
+import { warnOfProblems } from './changed-texts.ts';
+import type { FileContext } from './context.ts';
+import { readScenarioBeside } from './draft-scenario.ts';
+import { InputError } from './process/errors.ts';
+import { portableJoin } from './process/paths.ts';
+import { withRunErrors } from './process/run-errors.ts';
+import { loadRecording, warnOfLostEffect } from './read-recording.ts';
+import { fitsInMemory } from './run-size.ts';
+
+export interface Draft {
+  readonly file: string;
+  /** The text of the file, for the lines of errors. A pipe could not be read again. */
+  readonly written: string;
+  readonly given: Recording;
+}
+
+/** The recording of a draft that is played as it is. */
+export function recordDraft(draft: Draft, systems: ReadonlyMap<string, System>, context: FileContext): Recording {
+  return completeDraft(draft, withRecordedOutputs(planDraft(draft, systems), draft.given), context);
+}
+
+/** @param readScenarioText decides which other files the draft may read. */
+export function readDraft(
+  file: string,
+  bytes: Uint8Array,
+  context: FileContext,
+  readScenarioText = readScenarioBeside,
+): Draft {
+  const draft = loadRecording(file, context.env, { draft: true }, bytes);
+  if (draft.sheet !== undefined) throw new InputError(`${file}: a submission is not rewritten; submit it again`);
+  const text = readScenarioText(file, draft, context);
+  // Hosted code runs as it is now.
+  const outputs = isRepeatable(draft) ? undefined : draft.outputs;
+  const given = { ...withSteps(draft), outputs, scenario: { ...draft.scenario, text } };
+  const read = { file, written: decodeTextLossy(bytes), given };
+  warnOfMistakes(read, context);
+  return read;
+}
+
+/** Mistakes with which a draft still plays. */
+function warnOfMistakes(draft: Draft, context: FileContext): void {
+  const { file, written, given } = draft;
+  warnOfProblems(findChangedTexts(written, file), written, context);
+  warnOfProblems(...locateInDraft(draft, findChangedTexts(given.scenario.text, nameScenario(draft))), context);
+  warnOfProblems(findUnknownPanels(draft), written, context);
+}
+
+/** Only the first few, since each location costs a parse of the file. */
+function findUnknownPanels({ file, written, given }: Draft): readonly Problem[] {
+  const unknown = listEntries(given).flatMap((entry) => {
+    const panel = entry.kind === 'bookmark' ? entry.panel : null;
+    return panel === null || isPanel(panel) ? [] : { panel, path: [...entry.path, 'panel'] };
+  });
+  return unknown.slice(0, 5).map(({ panel, path }) => {
+    const [expected, hint] = [`unknown panel "${panel}", so the picture is shown`, describeExpectedPanel(panel)];
+    return { file, ...locatePath(written, path), path: path.join('.'), found: null, expected, hint };
+  });
+}
+
+/** A hand-written bookmark of a lecture shows the list of steps, like one that was set after `)`. */
+function withSteps(draft: Recording): Recording {
+  if (draft.engine !== '' || !isLecture(draft)) return draft;
+  const moments = draft.moments.map((each) => (each.kind === 'bookmark' ? { showsSteps: true, ...each } : each));
+  return { ...draft, moments };
+}
+
+/** Checks the scenario as strictly as a new one. @throws InputError with the lines of the file that has it. */
+function planDraft(draft: Draft, systems: ReadonlyMap<string, System>): Plan {
+  const { scenario, overrides, seed } = draft.given;
+  const loaded = loadScenario(scenario.text, {
+    file: nameScenario(draft),
+    systems,
+    overrides,
+    checkSize: fitsInMemory,
+    ...(seed !== null && { seed }),
+  });
+  if (loaded.ok) return loaded.plan;
+  throw new InputError(formatProblems(...locateInDraft(draft, loaded.problems)));
+}
+
+const nameScenario = ({ file, given }: Draft) => portableJoin(dirname(file), given.scenario.file);
+
+/** The problems of the scenario with the text that they refer to: that of the draft, if the scenario is in it. */
+function locateInDraft({ file, written, given }: Draft, problems: readonly Problem[]): [readonly Problem[], string] {
+  if (problems.length === 0 || !/^scenario:/m.test(written)) return [problems, given.scenario.text];
+  const block = locatePath(written, ['scenario']);
+  const moved = problems.map((each) =>
+    each.line === null
+      ? each
+      : { ...each, file, ...locateInBlock(written, block, { line: each.line, column: each.column ?? 1 }) },
+  );
+  return [moved, written];
+}
+
+/**
+ * Plays the draft, and records that run. @throws InputError with the line of a mistake.
+ * @param readSource by default, the code that a step quotes is not compared with its file.
+ */
+export function completeDraft(
+  { file, written, given }: Draft,
+  plan: Plan,
+  context: FileContext,
+  readSource: ReadSource = () => undefined,
+): Recording {
+  const { exercise } = createLesson(given, '');
+  const updated = withRunErrors({ seed: plan.seed }, file, () => {
+    const placed = (exercise && validateExercise(exercise, plan.system)) ?? placeStops(given, plan);
+    if ('what' in placed) return placed;
+    const recorded = rerecordAll(placed, plan, packageJson.version);
+    if ('what' in recorded || losesRealRun(recorded, given)) return recorded;
+    return (
+      findMovedEntry(placed, recorded, written) ??
+      validateAnswers(recorded, plan.system) ??
+      validateFigures(recorded, plan, readSource) ??
+      withFailedExpectations(given, recorded, plan)
+    );
+  });
+  if ('what' in updated) throw new InputError(escapeLine(formatRecordingProblem(file, written, updated)));
+  warnOfLostEffect(file, updated, context);
+  if (plan.expect.length === 0 && needsCheck(given, updated, plan))
+    context.warn?.(
+      `note: ${escapeLine(file)}: its scenario has no "expect", so nothing checks that the run still shows what the notes say\n`,
+    );
+  return updated;
+}
+
+/** A teacher who has recorded this very run has seen it, and may mean to show a failed expectation. */
+function needsCheck(given: Recording, updated: Recording, plan: Plan): boolean {
+  return isLecture(given) && (given.lecture?.failed !== undefined || compareRuns(given, updated, plan) !== 'same');
+}
+
+/** The recording stores them, so that each UI can warn before it has played the run. */
+function withFailedExpectations(given: Recording, updated: Recording, plan: Plan): Recording {
+  if (updated.lecture === undefined) return updated;
+  const failed = needsCheck(given, updated, plan) ? listFailedExpectations(updated, plan) : [];
+  return { ...updated, lecture: { ...updated.lecture, failed: failed.length > 0 ? failed : undefined } };
+}

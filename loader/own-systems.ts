@@ -1,0 +1,118 @@
+/** Loads the systems of the code that `code.ts` has found. */
+
+import { pathToFileURL } from 'node:url';
+import { isCorrected, type Versioned } from '../sim/contract/corrections.ts';
+import { markTested } from '../sim/contract/strictness.ts';
+import type { System } from '../sim/index.ts';
+import type { Code } from '../sim/report/code.ts';
+import { findCode } from './code.ts';
+import type { LoadContext } from './context.ts';
+import { codeAtVersion } from './legacy-code.ts';
+import { InputError } from './process/errors.ts';
+import { importExternal } from './process/import-external.ts';
+import { formatUserPath } from './process/user.ts';
+
+type Systems = ReadonlyMap<string, System>;
+
+/**
+ * The context with the systems that these options and arguments need.
+ * @param warn gets a line for the user if the code was guessed.
+ */
+export function withOwnSystems<Context extends LoadContext>(
+  outside: Context,
+  choice: Pick<LoadContext, 'givenCode' | 'named'>,
+  warn?: (line: string) => void,
+): Context {
+  const builtInSystems = outside.builtInSystems ?? outside.systems;
+  const context = { ...outside, ...choice, builtInSystems, warn };
+  let loaded: Promise<Systems> | undefined;
+  const load = async (legacy?: Code) => {
+    const code: ReturnType<typeof findCode> = legacy ?? findCode(context);
+    if (code?.isGuessed) warn?.(`Using the gallery's ${code.name}; --systems names a module with your own\n`);
+    // The user's code may fill the heap in a single step.
+    if (code !== null) context.guardMemory?.();
+    return addOwnSystems(await builtInSystems(), code);
+  };
+  const systems = async (version: Versioned = {}) => {
+    const code = isCorrected(version, 'modulesKeepValues') ? null : await codeAtVersion(findCode(context), version);
+    if (code?.isLegacy) return load(code);
+    loaded ??= load();
+    return loaded;
+  };
+  return { ...context, systems };
+}
+
+/** @throws InputError if the code cannot be loaded, or has no systems. */
+export async function addOwnSystems(known: Systems, code: Code | null): Promise<Systems> {
+  if (code === null) return known;
+  if (code.kind === 'program') {
+    const { loadProgramSystems } = await import('../extensions/maelstrom/cli/load-program.ts');
+    return new Map([...known, ...(await loadProgramSystems(code)).map((each) => [each.name, each] as const)]);
+  }
+  const file = formatUserPath(code.path);
+  // Loaded late, because `--help` needs no system.
+  const { systemsIn } = await import('../protocols/registry.ts');
+  const all = new Map(known);
+  const own = systemsIn(await importModule(code, file));
+  if (own.length === 0)
+    throw new InputError(
+      `${file}: it exports no system\n  hint: export const ring = defineSystem({ name: 'ring', … })`,
+    );
+  for (const system of own) {
+    if (all.has(system.name)) throw new InputError(`${file}: there is already a system with the name "${system.name}"`);
+    all.set(system.name, code.kind === 'gallery' ? markTested(system) : system);
+  }
+  return all;
+}
+
+async function importModule({ path: module, isLegacy }: Code, file: string): Promise<object> {
+  try {
+    // Also a module in JavaScript may import one in TypeScript, or Peerscope.
+    const { LEGACY_QUERY, runTypeScript } = await import('./typescript/hooks.ts');
+    await runTypeScript();
+    const url = pathToFileURL(module).href;
+    // The code may have been edited since an old run was stored, so that only today's rules load it.
+    const legacy = isLegacy ? await importExternal(url + LEGACY_QUERY).catch(() => null) : null;
+    return legacy ?? (await importExternal(url));
+  } catch (error) {
+    throw new InputError(`${file}: it cannot be loaded\n  ${await describeLoadError(module, error as Error)}`);
+  }
+}
+
+/** The function and the file of a stack frame. */
+const LOCATION = /^([^/]* \()?(.*)(?=:\d+:\d+)/;
+
+const TYPE_HINT = '\n  hint: if it is a type, write "import type" or "export type"';
+
+/** What is wrong, with its place. */
+async function describeLoadError(module: string, error: Error): Promise<string> {
+  if (/ES Module|outside a module/.test(error.message)) return 'its package.json needs "type": "module"';
+  // Without a working esbuild, the user's own error still matters most.
+  const wrong = await findSyntaxError(module, error).catch(() => null);
+  if (wrong !== null) return wrong;
+  const { systemFrames } = await import('../sim/engine/contract-violation.ts');
+  const place = systemFrames(error)[0]?.replace(LOCATION, (_, name = '', path) => name + formatUserPath(path));
+  const hint = /provide an export named/.test(error.message) ? TYPE_HINT : '';
+  return `${error.message}${place === undefined ? '' : `\n  at ${place}`}${hint}`;
+}
+
+/** Node does not tell where it is. */
+async function findSyntaxError(module: string, { name }: Error): Promise<string | null> {
+  const { readImportedFiles } = await import('./typescript/bundler.ts');
+  const { compile, hintAtSyntax } = await import('../extensions/hosted/javascript/load/compile.ts');
+  const { removeTypes, TYPESCRIPT } = await import('./typescript/strip-types.ts');
+  for (const [file, text] of await readImportedFiles(module)) {
+    try {
+      if (!file.endsWith('.json')) removeTypes(text);
+      // sucrase passes on some syntax that Node lacks, such as decorators.
+      if (name === 'SyntaxError' && TYPESCRIPT.test(file))
+        compile({ text, extension: '.mts', isInModulePackage: true });
+    } catch (error) {
+      const { message, loc } = error as Error & { loc?: { line: number; column: number } };
+      if (loc === undefined) continue;
+      const place = `${formatUserPath(file)}:${loc.line}:${loc.column}`;
+      return `${message.replace(/ \(\d+:\d+\)$/, '')}\n  at ${place}${hintAtSyntax(text, loc.line)}`;
+    }
+  }
+  return null;
+}

@@ -1,0 +1,98 @@
+/**
+ * Runs the user's modules in TypeScript on every version of Node, without a package of theirs: sucrase
+ * removes the types, and each line stays where it is. Node calls `resolve` and `load` for each import.
+ */
+import { readFileSync } from 'node:fs';
+import module, { type LoadHook, type ResolveFnOutput, type ResolveHook } from 'node:module';
+import { basename } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { resolveFile } from './node-resolution.ts';
+import { resolveAsFile, resolvePeerscopeModule, resolveTypeScriptImport } from './resolve.ts';
+import { removeTypesAroundNamespaces, stripTypes, TYPESCRIPT } from './strip-types.ts';
+
+/** A module with this query loads as before the correction `modulesKeepValues`, and so do its imports. */
+export const LEGACY_QUERY = '?peerscope=0.15';
+
+export const resolve: ResolveHook = (specifier, context, next) => {
+  if (isRequire(context)) return next(specifier, context);
+  const own = resolvePeerscopeModule(specifier, context.parentURL);
+  if (own !== null) return next(own, context);
+  const { parentURL } = context;
+  if (parentURL === undefined || !needsHooks(parentURL) || module.isBuiltin(specifier)) return next(specifier, context);
+  const isLegacy = parentURL.endsWith(LEGACY_QUERY) || specifier.endsWith(LEGACY_QUERY);
+  const rules = isLegacy ? LEGACY_RULES : RULES;
+  const inherit = (found: ResolveFnOutput) =>
+    isLegacy && needsHooks(found.url) ? { ...found, url: found.url + LEGACY_QUERY } : found;
+  // What Node does not find is looked for as in hosted code, such as `lodash/chunk` or a folder with an index.js.
+  const retry = (error: unknown) => {
+    const file = resolveFile(specifier, fileURLToPath(parentURL), 'import');
+    if (file === null) throw error;
+    return next(pathToFileURL(file).href, context);
+  };
+  try {
+    const found = next(rules.resolve(specifier, parentURL) ?? specifier, context);
+    return found instanceof Promise ? found.then(inherit, retry) : inherit(found);
+  } catch (error) {
+    return retry(error);
+  }
+};
+
+export const load: LoadHook = (url, context, next) => {
+  if (isRequire(context) || !needsHooks(url)) return next(url, context);
+  const file = fileURLToPath(url);
+  // TypeScript needs no `with { type: 'json' }`.
+  const isJson = file.endsWith('.json') && context.importAttributes?.type !== 'json';
+  if (!isJson && !TYPESCRIPT.test(file)) return next(url, context);
+  const compile = (url.endsWith(LEGACY_QUERY) ? LEGACY_RULES : RULES)[isJson ? 'json' : 'typescript'];
+  return { format: 'module', source: compile(readFileSync(file, 'utf8')), shortCircuit: true };
+};
+
+const RULES = { resolve: resolveTypeScriptImport, typescript: removeTypesAroundNamespaces, json: exportJson };
+const LEGACY_RULES = {
+  resolve: resolveAsFile,
+  typescript: stripTypes,
+  json: (text: string) => `export default ${text}`,
+};
+
+/** A longer file is a table of data, and exporting its keys would slow down the start. */
+const MAX_JSON_LENGTH = 100_000;
+
+/** As in hosted code and in a browser, each key of an object is an export too. */
+function exportJson(text: string): string {
+  const names = text.length > MAX_JSON_LENGTH ? [] : listKeys(text).map((key) => JSON.stringify(key));
+  const named = names.map((name, i) => `const $${i} = all[${name}]; export { $${i} as ${name} };`);
+  return `const all = ${text}\nexport default all; ${named.join('')}`;
+}
+
+function listKeys(text: string): readonly string[] {
+  try {
+    return /^\s*\{/.test(text) ? Object.keys(JSON.parse(text.trim())).filter((key) => key !== 'default') : [];
+  } catch {
+    // A file with comments still has its default export.
+    return [];
+  }
+}
+
+/** Only the newer hooks see `require`. It is left to Node, as on Node 20. Node 22.17 gives a set of conditions. */
+function isRequire({ conditions }: { readonly conditions?: Iterable<string> }): boolean {
+  return [...(conditions ?? [])].includes('require');
+}
+
+/** Packages are left to Node, except for TypeScript in them, such as the famous bugs in our own. */
+function needsHooks(url: string): boolean {
+  return url.startsWith('file:') && (!url.includes('/node_modules/') || TYPESCRIPT.test(url));
+}
+
+let isRegistered = false;
+
+/** From now on, this thread can import TypeScript. */
+export async function runTypeScript(): Promise<void> {
+  if (isRegistered) return;
+  isRegistered = true;
+  const { registerHooks } = module as { registerHooks?: (hooks: object) => void };
+  if (registerHooks !== undefined) registerHooks({ resolve, load });
+  // Node 20 has only the older way: another thread loads the hooks from a file of their own. The sources of this file
+  // are in TypeScript themselves, so tsx must help: only tests run them.
+  else if (basename(import.meta.url).startsWith('hooks.')) (await import('tsx/esm/api')).register();
+  else module.register(new URL('./typescript.js', import.meta.url).href);
+}

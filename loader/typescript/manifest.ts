@@ -1,0 +1,48 @@
+/** What a `package.json` says about an import. */
+import { existsSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { type PathConditions, type PathConditionsMap, resolveExports, resolveImports } from 'resolve-pkg-maps';
+import type { ImportKind } from '../../extensions/hosted/javascript/boundary.ts';
+
+interface Manifest {
+  readonly folder: string;
+  readonly name?: string;
+  readonly type?: string;
+  readonly exports?: PathConditions;
+  readonly imports?: PathConditionsMap;
+}
+
+/** Like Node, this accepts a byte order mark. */
+const parseManifest = (text: string): object => JSON.parse(text.replace(/^\uFEFF/, ''));
+
+export function isInModulePackage(file: string, parse = parseManifest): boolean {
+  return findManifest('package.json', dirname(file), parse)?.type === 'module';
+}
+
+/** By `exports` and `imports`: an absolute path or another specifier; null if they do not apply. */
+export function mapSpecifier(specifier: string, importer: string, kind: ImportKind, parse = parseManifest) {
+  const [, name, subpath = ''] = /^((?:@[^/]+\/)?\w[^/:]*)(?:\/(.*))?$/.exec(specifier) ?? [];
+  const isPrivate = specifier.startsWith('#');
+  if (name === undefined && !isPrivate) return null;
+  const own = findManifest('package.json', dirname(importer), parse);
+  const isOwn = isPrivate || (own?.name === name && own.exports != null);
+  const manifest = isOwn ? own : findManifest(`node_modules/${name}/package.json`, dirname(importer), parse);
+  const map = isPrivate ? manifest?.imports : manifest?.exports;
+  if (manifest === null || map == null) return null;
+  const conditions = ['node', 'module-sync', kind];
+  const [target] = isPrivate
+    ? resolveImports(map as PathConditionsMap, specifier, conditions)
+    : resolveExports(map, subpath, conditions);
+  return target.startsWith('./') ? join(manifest.folder, target) : target;
+}
+
+/** Looks in this folder, and then in those above it. An invalid package.json counts as empty. */
+function findManifest(path: string, folder: string, parse: typeof parseManifest): Manifest | null {
+  const file = join(folder, path);
+  if (!existsSync(file)) return dirname(folder) === folder ? null : findManifest(path, dirname(folder), parse);
+  try {
+    return { ...parse(readFileSync(file, 'utf8')), folder: dirname(file) };
+  } catch {
+    return { folder: dirname(file) };
+  }
+}

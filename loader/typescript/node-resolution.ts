@@ -1,0 +1,44 @@
+/** Finds the file that an import means, by the rules of Node and of TypeScript. */
+import { realpathSync } from 'node:fs';
+import { createRequire, isBuiltin } from 'node:module';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { ImportKind } from '../../extensions/hosted/javascript/boundary.ts';
+import { isInModulePackage, mapSpecifier } from './manifest.ts';
+import { resolveTypeScriptImport } from './paths.ts';
+
+export const isInPackage = (file: string): boolean => /[\\/]node_modules[\\/]/.test(file);
+
+export const RESOLVER = { resolveFile, isInModulePackage };
+export type Resolver = typeof RESOLVER;
+
+/** @returns a real path, the name of a built-in module, or null if there is no such file. */
+export function resolveFile(specifier: string, importer: string, kind: ImportKind): string | null {
+  if (isBuiltin(specifier)) return specifier;
+  const asInNode = prefersNode(specifier, importer, kind) ? resolveAsRequire(specifier, importer) : null;
+  // `./ring` means `ring.ts` rather than `ring.json`.
+  if (asInNode !== null && !asInNode.endsWith('.json')) return asInNode;
+  try {
+    const isSource = !isInPackage(importer) || /\.[cm]?ts$/.test(importer);
+    const meant = isSource ? resolveTypeScriptImport(specifier, pathToFileURL(importer).href) : null;
+    if (meant !== null) return realpathSync(fileURLToPath(meant));
+    const target = mapSpecifier(specifier, importer, kind);
+    // `require` does not find a package that has only ES modules, so it comes last.
+    return (target && resolveFile(target, importer, kind)) ?? resolveAsRequire(specifier, importer);
+  } catch {
+    return null;
+  }
+}
+
+/** Compiled JavaScript must not load the TypeScript sources beside it, and `..` may be a package with a `main`. */
+function prefersNode(specifier: string, importer: string, kind: ImportKind): boolean {
+  const isCompiled = kind === 'require' && /\.[cm]?js$/.test(importer);
+  return isCompiled ? specifier.startsWith('.') : /^\.\.?$/.test(specifier);
+}
+
+function resolveAsRequire(specifier: string, importer: string): string | null {
+  try {
+    return createRequire(importer).resolve(specifier);
+  } catch {
+    return null;
+  }
+}

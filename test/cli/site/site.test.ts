@@ -1,7 +1,0 @@
-import { expect, test } from 'vitest';
-import { textPage } from '../../../cli/site/site.ts';
-
-test("only a user's page may have pictures from the web", () => {
-  const rulesOf = (isOwn: boolean) => textPage('a/b.html', '', '', isOwn).match(/[\w-]+(?=[^;"]* https:)/g)?.[0];
-  expect([rulesOf(true), rulesOf(false)]).toEqual(['img-src', undefined]);
-});

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { compareConditions } from '../../../extensions/study/fairness.ts';
+import { modify } from '../../../lib/index.ts';
+import { gossip } from '../../../lib/systems.ts';
+import { simulate } from '../../../lib/test.ts';
+
+test('a modification has the nodes and files of its built-in system', () => {
+  const plans = [gossip, modify(gossip, { name: 'mine' })].map((system) => simulate(system).simulation.plan);
+  expect(compareConditions(['gossip', 'mine'], plans).size).toBe(0);
+});
+
+test.each([
+  [{ duration: '2m' }, {}, false],
+  [{ duration: '1m' }, { until: '58s' }, false],
+  [{ duration: '1m' }, { until: '30s' }, true],
+])('regular faults differ only if one scenario ends them earlier: %o, %o', (keys, end, differ) => {
+  const fault = { every: '7s', pause: { nodes: 'any', for: '1s' } };
+  const scenarios = [{ faults: [fault] }, { ...keys, faults: [{ ...fault, ...end }] }];
+  const plans = scenarios.map((scenario) => simulate(gossip, scenario).simulation.plan);
+  expect(compareConditions(['a', 'b'], plans).has('faults')).toBe(differ);
+});
+
+const degrade = (more = {}) => ({ at: '2s', degrade: { nodes: 'n1', loss: '1%', for: '1s', ...more } });
+const crash = (more = {}) => ({ at: '2s', crash: { nodes: 'n1', ...more } });
+
+test.each([
+  [[degrade()], [degrade({ loss: '60%' })], true],
+  [[degrade()], [degrade({ for: '15s' })], true],
+  [[crash()], [crash({ restart: 'after 1s' })], true],
+  [[degrade()], [degrade({ nodes: 'n2' })], false],
+  [[degrade(), crash()], [crash(), degrade()], false],
+])('faults differ by their strength, and not by their targets or order: %j, %j', (first, second, differ) => {
+  const plans = [first, second].map((faults) => simulate(gossip, { duration: '20s', faults }).simulation.plan);
+  expect(compareConditions(['a', 'b'], plans).has('faults')).toBe(differ);
+});

@@ -1,0 +1,51 @@
+/** The web UI in a window of 1280 x 720. */
+import { afterAll, describe, expect, test } from 'vitest';
+import { executablePath } from '../../../../../scripts/browser.ts';
+import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
+import { isFull } from '../../../../support/long.ts';
+import { closeTabs, newTab, open, sharedBrowser, written } from '../../../../support/ui/browser.ts';
+
+const folder = temporaryFolder();
+afterAll(closeTabs);
+
+async function project(scenario: string, time: string) {
+  const tab = await newTab(await sharedBrowser());
+  await tab.page.setViewportSize({ width: 1280, height: 720 });
+  await open(tab, await written(scenario, folder), `#${time}`);
+  return tab.page;
+}
+
+describe.skipIf(executablePath === undefined)('on a projector', () => {
+  const others = ['chord-churn', 'supernode-hardened', 'news-day', 'gossip-spread'];
+
+  test.each(['superpeer-search', ...(isFull ? others : [])])(
+    'nothing of the left column of %s is cut off',
+    async (name) => {
+      const page = await project(name, '0:15.2');
+      await page.keyboard.press(')');
+      await page.locator('.left .step-list li').first().waitFor();
+      const overflow =
+        "[...document.querySelectorAll('.left, .left > section')].map((each) => each.scrollHeight - each.clientHeight)";
+      expect(await page.evaluate(overflow)).toEqual([0, 0]);
+      await page.close();
+    },
+  );
+
+  test('the repair is in sight without a click, and takes no room from the steps or the distances', async () => {
+    const page = await project('start/chord', '0:30');
+    const repair = await page.locator('.highlights li', { hasText: 'its successor' }).first().boundingBox();
+    const events = await page.locator('.highlights[open]').boundingBox();
+    expect(repair.y + repair.height).toBeLessThanOrEqual(Math.min(720, events.y + events.height));
+    expect((await page.locator('.step-list').boundingBox()).height).toBeGreaterThanOrEqual(250);
+    expect(await page.locator('.hops').isVisible()).toBe(true);
+    await page.close();
+  });
+
+  test('a peer that has left the picture can be selected and restarted', async () => {
+    const page = await project('chord-ring', '2:59.0');
+    await page.getByLabel('Stopped processes').selectOption({ index: 1 });
+    await page.getByRole('button', { name: /^restart n\d/ }).click();
+    await page.getByText('peer, up').waitFor();
+    expect(await page.getByLabel('Stopped processes').count()).toBe(0);
+  });
+});

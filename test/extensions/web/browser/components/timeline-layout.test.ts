@@ -1,0 +1,51 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { placeMarks } from '../../../../../extensions/web/browser/components/timeline-layout.ts';
+
+const crash = (us: number, target: string) => ({ us, kind: 'fault', action: 'crash', target, text: `crash ${target}` });
+const partition = { us: 500, kind: 'fault', action: 'partition', text: 'partition east-1, east-2 from rest for 20s' };
+const bookmark = (us: number) => ({ us, kind: 'bookmark', text: 'Predict' });
+
+test.each([
+  [[crash(100, 'commission1-1'), partition], 'crash commission1-1; partition'],
+  [[crash(100, 'n1'), crash(140, 'n2'), crash(180, 'n3')], 'n1; n2; n3'],
+  [[crash(420, 'commission1-1'), partition], 'crash; partition'],
+  [[crash(490, 'n1'), partition], '2 faults'],
+  [[crash(490, 'n1'), crash(495, 'n2')], 'crash n1, crash n2'],
+  [[100, 110, 300, 310, 500].map((us) => ({ ...crash(us, 'n1'), isChurn: true })), 'churn'],
+  [[bookmark(499), partition], 'partition'],
+])('faults are named as fully as the room allows: $1', (markers, labels) => {
+  const marks = placeMarks(markers, 1000, 1000);
+  expect(marks.flatMap(({ label }) => label?.text ?? []).join('; ')).toBe(labels);
+});
+
+test('a bookmark stands at its time, however many faults there are', () => {
+  const crashes = Array.from({ length: 200 }, (_, index) => crash(5 * index, 'n1'));
+  fc.assert(
+    fc.property(fc.nat(1000), fc.integer({ min: 300, max: 1500 }), (us, width) => {
+      const marks = placeMarks([...crashes, bookmark(us)], 1000, width);
+      expect(marks.find(({ markers }) => markers[0].kind === 'bookmark')?.x).toBeCloseTo((us * width) / 1000);
+    }),
+  );
+});
+
+test('bookmarks that would cover each other stand side by side, and a fault beside them', () => {
+  const marks = placeMarks([...[498, 499, 501].map(bookmark), partition], 1000, 1000);
+  expect(marks.map(({ x }) => x)).toEqual([474, 498, 522, 546]);
+});
+
+test('each bookmark has its own target on the track, and hides no fault', () => {
+  const times = fc.array(fc.nat(1000), { maxLength: 6 });
+  fc.assert(
+    fc.property(times, times, fc.integer({ min: 300, max: 1500 }), (noted, crashed, width) => {
+      const [bookmarks, faults] = [noted.map(bookmark), crashed.map((us) => crash(us, 'n1'))];
+      const marks = placeMarks([...bookmarks, ...faults], 1000, width);
+      for (const each of bookmarks) expect(marks.find(({ markers }) => markers[0] === each)?.markers).toHaveLength(1);
+      for (const each of faults) expect(marks.flatMap(({ markers }) => markers)).toContain(each);
+      for (const [index, { x }] of marks.entries()) {
+        expect(x).toBeGreaterThanOrEqual(index === 0 ? 0 : marks[index - 1].x + 23.99);
+        expect(x).toBeLessThanOrEqual(width + 0.01);
+      }
+    }),
+  );
+});

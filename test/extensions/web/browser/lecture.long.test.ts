@@ -1,0 +1,123 @@
+/** A teacher records a lecture in the browser, with mistakes, and replays it in both UIs. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { systems } from '../../../../protocols/registry.ts';
+import { executablePath } from '../../../../scripts/browser.ts';
+import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { closeTabs, newTab, open, sharedBrowser, soon, written } from '../../../support/ui/browser.ts';
+
+const folder = temporaryFolder();
+afterAll(closeTabs);
+
+test.skipIf(executablePath === undefined)(
+  'a lecture from the browser has its questions, without the mistakes',
+  async () => {
+    const tab = await newTab(await sharedBrowser());
+    const { page } = tab;
+    const click = (name: RegExp) => page.getByRole('button', { name }).last().click();
+    const crash = async (name: string) => {
+      await page.locator(`#picture [aria-label^=${name}] .hit`).click({ force: true });
+      await click(new RegExp(`^crash ${name}`, 'i'));
+      await page.getByText(`Fault: ${name} crashed`).first().waitFor();
+    };
+    const predict = async (note: string, question: string) => {
+      await page.keyboard.press('b');
+      await page.getByLabel('Title').fill('Predict');
+      await page.getByLabel('Note').fill(note);
+      await page.getByLabel('Question').fill(question);
+      await page.keyboard.press('Enter');
+    };
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await open(tab, await written('demo/superpeer', folder), '#0:11.0');
+
+    await crash('ida');
+    await click(/^Back to the run/);
+    await crash('south');
+    await predict('South is down.', 'Who notices first?');
+    await click(/^Back to the run/);
+    await crash('north');
+    await predict('Nort is down.', 'Where does ida go?');
+    await predict('North is down.', 'Where does ida go?');
+    await page.getByText('Replaced the bookmark').waitFor();
+    await click(/^Close/);
+    await page.getByRole('tab', { name: 'Branches' }).click();
+    await page.locator('.branch', { hasText: 'crash ida' }).getByText('Delete').click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
+    await page.getByRole('banner').getByText('File', { exact: true }).click();
+    const [download] = await Promise.all([page.waitForEvent('download'), click(/^Recording/)]);
+    const file = join(folder, 'a.recording');
+    await download.saveAs(file);
+
+    const { out, code } = await sim(['replay', file, '--lesson'], { systems });
+    expect([code, ...out.match(/part \d|\w+ is down\.|Wh.*\?/g)]).toEqual([
+      ...[0, 'part 1', 'South is down.', 'Who notices first?'],
+      ...['part 2', 'North is down.', 'Where does ida go?'],
+    ]);
+
+    await page.locator('#open').setInputFiles(file);
+    await click(/^Open it/);
+    await page.getByText('A recorded lecture').waitFor();
+    await page.getByTitle(/Predict/).click();
+    for (const focused of [page.getByRole('slider'), page.getByLabel('Speed')]) {
+      await page.getByText('Who notices first?').waitFor();
+      await focused.press('PageDown');
+      await page.getByText('Part 2 of 2 branches off here.').waitFor();
+      await focused.press('PageUp');
+    }
+    await page.getByText('Who notices first?').waitFor();
+    expect(tab.problems).toEqual([]);
+  },
+);
+
+test.skipIf(executablePath === undefined)('a moved control offers to save the bookmarks of the old run', async () => {
+  const tab = await newTab(await sharedBrowser());
+  const { page } = tab;
+  await open(tab, await written('play/chord', folder), '#0:02.0');
+  await page.keyboard.press('b');
+  await page.getByLabel('Note').fill('Count the peers.');
+  await page.getByLabel('Title').press('Enter');
+  await page.getByRole('slider', { name: 'Peers', exact: true }).press('Home');
+  const save = page.getByRole('dialog').getByRole('button', { name: /^Save/ });
+  const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
+  expect(readFileSync(await download.path(), 'utf8')).toContain('Count the peers.');
+  await save.waitFor({ state: 'detached' });
+  expect(tab.problems).toEqual([]);
+});
+
+test.skipIf(executablePath === undefined)('no note is lost unseen, by a reload or a deletion', async () => {
+  const tab = await newTab(await sharedBrowser());
+  const { page } = tab;
+  const asksToStay = () => page.evaluate<boolean>("!dispatchEvent(new Event('beforeunload', { cancelable: true }))");
+  const write = async (question: string, isSecond = false) => {
+    await page.keyboard.press('b');
+    if (isSecond) await page.getByRole('button', { name: 'Add another bookmark' }).click();
+    await page.getByLabel('Title').fill('Predict');
+    await page.getByLabel('Question').fill(question);
+  };
+  await open(tab, await written('demo/superpeer', folder), '#0:11.0');
+  expect(await asksToStay()).toBe(false);
+  await write('Who notices?');
+  expect(await asksToStay()).toBe(true);
+  await page.keyboard.press('Enter');
+  await page.getByTitle('Predict').waitFor();
+  expect(await asksToStay()).toBe(true);
+  await write('Where does ida go?', true);
+  await page.keyboard.press('Enter');
+
+  await page.getByRole('banner').getByText('File', { exact: true }).click();
+  await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /^Recording/ }).click()]);
+  await soon(async () => expect(await asksToStay()).toBe(false));
+
+  await page.keyboard.press('b');
+  const listed = page.getByRole('dialog').getByText(/^Already here/);
+  await listed.filter({ hasText: 'Who notices?' }).getByRole('button', { name: 'Delete' }).click();
+  await soon(async () => expect(await listed.allInnerTexts()).toEqual([expect.stringContaining('Where does ida go?')]));
+  expect(await asksToStay()).toBe(true);
+
+  expect(await page.getByLabel('Question').inputValue()).toBe('Where does ida go?');
+  await page.getByLabel('Title').fill('Vote');
+  await page.keyboard.press('Enter');
+  await page.getByTitle('Vote').waitFor();
+  expect(await page.getByTitle('Predict').count()).toBe(0);
+});

@@ -1,0 +1,94 @@
+/** The figures of a lesson, and the verdict of the editor, in a real browser. */
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { encodeRun } from '../../../../../extensions/web/browser/link.ts';
+import { executablePath } from '../../../../../scripts/browser.ts';
+import { recordingText } from '../../../../../sim/recording/write.ts';
+import { recordingNamed } from '../../../../support/sim/course.ts';
+import { soon } from '../../../../support/ui/browser.ts';
+import { serveSite } from '../site/served.ts';
+
+const NAME = '07-no-answer-is-not-a-no';
+const LESSON = `lessons/${NAME}.html`;
+
+const goTo = (page: Page, step: string) => page.getByRole('button', { name: step, exact: true }).click();
+const copiesIn = (page: Page, side: number) => page.locator('.figure svg').nth(side).getByText('stop press').count();
+
+describe.skipIf(executablePath === undefined)('the figures of a lesson', () => {
+  const visit = serveSite();
+
+  it('show the bug and the fix side by side, a sequence diagram, and the run of the exercise', async () => {
+    const page = await visit(LESSON);
+    await goTo(page, 'Step 5');
+    await page.locator('.figure svg').nth(1).waitFor();
+    expect(await page.locator('.pane-verdict').allInnerTexts()).toEqual([
+      '✕ Violated: "no publish appears twice"',
+      '✓ Holds so far: "no publish appears twice"',
+    ]);
+    expect([await copiesIn(page, 0), await copiesIn(page, 1)]).toEqual([3, 1]);
+    await goTo(page, 'Step 2');
+    await page.getByRole('region', { name: 'Sequence diagram' }).getByText('user1 → commission1').waitFor();
+    await goTo(page, 'Exercise');
+    await page.locator('.attempt svg').getByText('database').first().waitFor();
+  });
+
+  it('show one of two runs on a phone, first the fixed one', async () => {
+    const page = await visit(LESSON);
+    await goTo(page, 'Step 5');
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.locator('.figure[data-narrow=true] svg').waitFor();
+    expect(await copiesIn(page, 0)).toBe(1);
+    await page.getByRole('button', { name: /^Without idempotency keys/ }).click();
+    await soon(async () => expect(await copiesIn(page, 0)).toBe(3));
+  });
+
+  it("make no element and no script of a stranger's texts", async () => {
+    const lesson = recordingNamed(NAME);
+    const note = '**a** <img src=x> [b](javascript:alert(1)) [c](https://example.org/)';
+    const code = { file: '<b>', diff: '+ <img src=x>' };
+    const recording = recordingText({ ...lesson, moments: lesson.moments.map((step) => ({ ...step, note, code })) });
+    const { engine, scenario } = lesson;
+    const run = { engine, scenario, recording, seed: null, overrides: [], event: null, fingerprint: null };
+    const page = await visit(`run.html#${await encodeRun(run)}`);
+    expect(await page.locator('.diff ins code').innerText()).toBe('<img src=x>');
+    expect(await page.locator('.lesson strong').innerText()).toBe('a');
+    expect(await page.locator('.lesson a').getAttribute('href')).toBe('https://example.org/');
+    expect(await page.locator('.lesson img').count()).toBe(0);
+  });
+
+  it('can be changed by an author, who gets an error at its field', async () => {
+    const page = await visit(LESSON);
+    await page.getByText('File', { exact: true }).click();
+    await page.getByRole('button', { name: 'Change this lesson' }).click();
+    await page.locator('.author[aria-busy=false] .stops').getByText('A slow network').click();
+    await page.getByLabel('Show a second run beside this one').check();
+    await page.getByLabel('Its settings, one on each line').fill('hardened');
+    await page.locator('.author[aria-busy=false]').getByRole('button', { name: 'Done' }).click();
+    await page.getByRole('alert').getByText('expected key=value').waitFor();
+    await page.getByLabel('Its settings, one on each line').fill('variant=hardened');
+    await page.locator('.author[aria-busy=false]').getByRole('button', { name: 'Done' }).click();
+    await page.locator('.author[aria-busy=false]').getByRole('button', { name: 'Try the lesson' }).click();
+    await page.locator('.pane-label', { hasText: 'With the fix' }).waitFor();
+  });
+
+  it('end with a link to the next famous bug', async () => {
+    const page = await visit('famous/paid-twice.html');
+    await goTo(page, 'Exercise');
+    await page.getByRole('link', { name: /^Next: / }).click();
+    await page.waitForURL(/famous\/two-holders\.html/);
+  });
+
+  it('lead to the editor, where the right trait ends with "violated before, holds now"', async () => {
+    const page = await visit('famous/raft-figure-8.html');
+    await page.getByRole('button', { name: 'Edit' }).click();
+    const verdict = page.locator('.run-verdict');
+    await verdict.getByText('✕ Violated:').first().waitFor();
+    await page.getByText('Traits of the protocol').click();
+    await page.getByLabel('savesVote').uncheck();
+    await page.getByRole('button', { name: 'Run', exact: true }).click();
+    await verdict.getByText('Still violated:').first().waitFor();
+    await page.getByLabel('commitsOwnTerm').check();
+    await page.getByRole('button', { name: 'Run', exact: true }).click();
+    await verdict.getByText('Violated before, holds now:').first().waitFor();
+  });
+});

@@ -1,0 +1,70 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { plainText } from '../../../player/picture/legend.ts';
+import { loadText } from '../../support/load-text.ts';
+import { at, openScenario, SMALL } from '../../support/ui/open-scenario.ts';
+
+/** The starter of Chord, in which n7 crashes at 20 s. */
+function open(overrides: readonly string[] = [], options = {}) {
+  const loaded = loadText(readFileSync('scenarios/start/chord.yaml', 'utf8'), { overrides });
+  const run = openScenario(loaded, { size: SMALL, ...options });
+  const storyAt = (time: string) => {
+    run.press(...at(time));
+    return run.view().story?.sentences.map(plainText).join(' ');
+  };
+  return { ...run, storyAt };
+}
+
+test('a story begins with its fault, and ends soon after the recovery that the steps name', () => {
+  const { storyAt, press, view, dashboard } = open();
+  expect([storyAt('19.9s'), storyAt('40s')]).toEqual([undefined, undefined]);
+  const [ending] = /Recovered after .*?: .*?\./.exec(storyAt('32s'));
+  expect(storyAt('20.5s')).toMatch(/^n7 crashed just now/);
+  for (let steps = 0; steps < 100 && !view().sentence.startsWith('Recovered'); steps++) press(')');
+  expect([view().sentence, dashboard.ui.pace.playing]).toEqual([ending, false]);
+});
+
+test('a story lasts as long as a partition, and then tells the repair', () => {
+  const { storyAt } = open(['nodes=4', 'workload=', 'expect=', 'faults={ at: 1s, isolate: { nodes: n1, for: 200s } }']);
+  expect(storyAt('190s')).toMatch(/^n1 was isolated 3m9s ago\./);
+  expect(storyAt('202s')).toMatch(/^n1 was isolated 3m21s ago, and reconnected later\./);
+});
+
+test('a request that meets the fault goes on in the background', () => {
+  const { storyAt, view } = open();
+  expect(storyAt('21s')).toBeDefined();
+  const { scene, texts } = view();
+  expect(scene.isRequestDimmed).toBe(true);
+  expect(scene.steps.filter(({ fate }) => fate === 'lost').map(({ to }) => texts.name(to))).toEqual(['n7']);
+});
+
+test('a scripted request, and one that the user has chosen, have the screen during a story', () => {
+  const scripted = open(['workload=', 'script={ at: 21s, lookup: { node: n1, key: 5 } }']);
+  expect([scripted.storyAt('21.1s'), scripted.storyAt('26s')]).toEqual([undefined, expect.stringContaining('n7')]);
+  const { storyAt, press, view } = open();
+  storyAt('21s');
+  press('l');
+  expect(view().story).toBeNull();
+});
+
+test('under churn, stories and requests take turns, and most frames show a request', () => {
+  const { session, clock, view } = openScenario('chord-churn', { size: SMALL });
+  session.act({ kind: 'goTo', timeUs: 60e6 });
+  clock.passUntil(() => !session.player.isSeeking);
+  session.act({ kind: 'play' });
+  const frames = Array.from({ length: 80 }, () => {
+    clock.pass(500);
+    return view();
+  });
+  const share = (accepts) => frames.filter(accepts).length / frames.length;
+  expect(share(({ story }) => story !== null)).toBeGreaterThan(0.25);
+  expect(share(({ story }) => story === null)).toBeGreaterThan(0.25);
+  expect(share(({ scene }) => scene.arrows.length > 0)).toBeGreaterThan(0.5);
+});
+
+test('a key script of 0.17.0 has the detailed screen without stories, whatever it presses', () => {
+  const { storyAt, press, screen } = open([], { script: { version: '0.17.0' } });
+  press('i');
+  expect(storyAt('21s')).toBeUndefined();
+  expect(screen()).toContain('[1 Picture]');
+});
