@@ -2,14 +2,13 @@
 //
 //   protocols → sim/protocol.ts, zod, @noble/hashes
 //   sim       → nothing of ours, a short list of packages; inside, each layer imports only lower ones (SIM_LAYERS)
-//   real      → sim, Node, packages
-//   session   → sim, yaml
-//   tui       → session, sim
-//   web       → session, sim; its worker: protocols/registry.ts
-//   platform  → session, real, sim, protocols/registry.ts, Node
-//   cli       → platform, session, real, sim, protocols/registry.ts, tui by dynamic import, and types of web
+//   player    → sim, yaml
+//   tui       → player, sim
+//   loader    → player, sim, protocols/registry.ts, Node
+//   cli       → loader, player, sim, protocols/registry.ts, and tui by dynamic import
 //   lib       → what users of the npm package may import; nothing of cli
-//   test, bench, scripts → everything;  no other folder imports lib, tui, web, cli, test, bench or scripts
+//   extensions → the core, and each other as NEEDS says. Only entry points import their lists, and pass them down
+//   test, bench, scripts → everything
 //
 // `test/e2e/repository/import-rules.test.ts` breaks each rule once, to show that it bites.
 
@@ -19,6 +18,43 @@ import { readFileSync } from 'node:fs';
 const packages = (...names) => `(^|/)node_modules/(${names.join('|')})(/|$)`;
 const anyPackage = packages('.*');
 const listedFor = (name) => Object.keys(JSON.parse(readFileSync(`scripts/${name}/package.json`, 'utf8')).dependencies);
+
+const CORE = 'sim|protocols|player|tui|loader|lib|cli';
+const COMMAND_LIST = '^extensions/index\\.ts$';
+const LIBRARY_LIST = '^extensions/library\\.ts$';
+/** The first module of the command, of `peerscope/test`, and of each thread and child process. */
+const ENTRY_POINTS = [
+  '^(cli/(main|hunt/worker|verify/child)|lib/test)\\.ts$',
+  '^extensions/(grading/cli/grading-child|live/cli/participant|study/cli/thread)\\.ts$',
+];
+const TESTS_OF_THE_WHOLE = '^test/(extensions|e2e|compatibility)/';
+const BROWSER = '^extensions/web/browser/';
+/** The commands of the core, and those of the extensions. */
+const CLI = '^(cli|extensions/[^/]+/cli)/';
+/** These also run in a browser, and follow the rules of sim/ for Node and packages. */
+const PURE_EXTENSIONS = '^extensions/(export|grading|study)/(?!cli/)';
+
+/** The parts of the web UI that draw nothing, and follow the rules of player/. */
+const PURE_WEB = '^extensions/web/(?!(browser|cli|page)/)';
+
+/** The other extensions that each one may import. */
+const NEEDS = {
+  export: [],
+  grading: [],
+  hosted: [],
+  live: [],
+  maelstrom: ['hosted'],
+  study: ['web'],
+  web: ['grading', 'hosted', 'maelstrom', 'study'],
+};
+
+const extensionRules = Object.entries(NEEDS).map(([name, needs]) => ({
+  name: `extension-${name}-names-its-needs`,
+  comment: 'It must be plain what else goes if an extension is removed. Add the other one to NEEDS.',
+  severity: 'error',
+  from: { path: `^extensions/${name}/` },
+  to: { path: '^extensions/[^/]+/', pathNot: `^extensions/(${[name, ...needs].join('|')})/` },
+}));
 
 /**
  * The layers of sim/, lowest first. A layer imports only itself and lower layers, and none imports
@@ -57,7 +93,7 @@ const SIM_LAYERS = [
   },
   {
     name: 'recording',
-    folders: ['recording', 'lesson'],
+    folders: ['recording'],
     reason: 'Stored files must keep opening, so it must be plain what their format and replay depend on.',
   },
   {
@@ -81,15 +117,51 @@ const simLayerRules = SIM_LAYERS.map((layer, index) => ({
 }));
 
 /** The files in cli/ with the function of a command, and the files that choose a command. */
-const DISPATCHERS = '^cli/(main|program|from-menu)\\.ts$';
+const DISPATCHERS = '^(cli/(main|program|from-menu)|extensions/[^/]+/cli/index)\\.ts$';
 const COMMANDS = [
-  '^cli/(check|diff|export|hunt|list|live|page|replay|run|shrink|study|verify|why)/\\1\\.ts$',
-  '^cli/(live/console|maelstrom/test|new/new-project|queue/worker|site/web|study/merge)\\.ts$',
+  '^cli/(check|diff|hunt|list|replay|run|shrink|verify|why)/\\1\\.ts$',
+  '^cli/new/new-project\\.ts$',
+  '^extensions/[^/]+/cli/(console|export|live|merge|page|queue/worker|study|test|web)\\.ts$',
 ];
 
 /** @type {import('dependency-cruiser').IConfiguration} */
 export default {
   forbidden: [
+    {
+      name: 'core-imports-no-extension',
+      comment:
+        'The core must work with all extensions removed. Ask `shell.extensions` (cli/shell/extensions.ts), or move to the core ' +
+        'what both need. Two entries of the package belong to an extension, and go with it.',
+      severity: 'error',
+      from: { path: `^(${CORE})/`, pathNot: '^lib/(hosted|live)\\.ts$' },
+      to: { path: '^extensions/', pathNot: [COMMAND_LIST, LIBRARY_LIST] },
+    },
+    {
+      name: 'only-entry-points-name-extensions',
+      comment: 'All other code gets the extensions as a parameter, so that imports go one way.',
+      severity: 'error',
+      from: { path: `^(${CORE}|extensions/[^/]+)/`, pathNot: ENTRY_POINTS },
+      to: { path: [COMMAND_LIST, LIBRARY_LIST] },
+    },
+    {
+      name: 'library-reaches-no-command',
+      comment:
+        'A user who bundles the library must not get the commands, Ink and React with it. Take what it needs of an extension ' +
+        'from extensions/library.ts.',
+      severity: 'error',
+      from: { path: '^lib/[^/]+\\.ts$' },
+      to: { path: [CLI, '^tui/'], reachable: true },
+    },
+    {
+      name: 'core-tests-import-no-extension',
+      comment:
+        'The tests of the core must pass with all extensions removed. Move the test or its helper to test/extensions/, or to ' +
+        'test/e2e/ if it is about the whole product.',
+      severity: 'error',
+      from: { path: '^test/', pathNot: TESTS_OF_THE_WHOLE },
+      to: { path: ['^extensions/', '^lib/(hosted|live)\\.ts$', TESTS_OF_THE_WHOLE] },
+    },
+    ...extensionRules,
     {
       name: 'protocols-use-the-front-door',
       comment:
@@ -122,7 +194,7 @@ export default {
       comment: 'A protocol does not know who shows, starts or tests it: the arrows point towards it.',
       severity: 'error',
       from: { path: '^protocols/' },
-      to: { path: '^(real|session|tui|web|cli|test|bench|scripts)/' },
+      to: { path: '^(player|tui|cli|test|bench|scripts)/' },
     },
     {
       name: 'protocols-use-few-packages',
@@ -140,7 +212,7 @@ export default {
         'knows no screen, so that a run is the same with one and without.',
       severity: 'error',
       from: { path: '^sim/' },
-      to: { path: '^(protocols|real|session|tui|web|cli|test|bench|scripts)/' },
+      to: { path: '^(protocols|player|tui|cli|test|bench|scripts)/' },
     },
     ...simLayerRules,
     {
@@ -173,7 +245,7 @@ export default {
         'What a run is made of must be the same everywhere and next year. Each of these packages was looked at for that: see ' +
         'docs/explanation/decisions.md. Another one needs an entry there and its name in this rule.',
       severity: 'error',
-      from: { path: '^sim/' },
+      from: { path: ['^sim/', PURE_EXTENSIONS] },
       to: {
         path: anyPackage,
         pathNot: packages(
@@ -192,43 +264,43 @@ export default {
     {
       name: 'no-node-behind-the-screens',
       comment:
-        'Runs and sessions work alike in a worker, a test, or a browser. Files, processes and clocks belong to platform/, cli/ and tui/, ' +
+        'Runs and their playback work alike in a worker, a test, or a browser. Files, processes and clocks belong to loader/, cli/ and tui/, ' +
         'which hand in what is needed.',
       severity: 'error',
-      from: { path: '^(sim|protocols|session|web)/' },
+      from: { path: ['^(sim|protocols|player)/', BROWSER, PURE_EXTENSIONS, PURE_WEB] },
       to: { dependencyTypes: ['core'] },
     },
     {
-      name: 'real-builds-on-sim',
+      name: 'hosts-build-on-sim',
       comment:
         'Ordinary code and real networks meet the simulator at its contract, for any system and under any UI. What a command ' +
-        'or a UI needs from real/, it asks for.',
+        'or a UI needs from them, it asks for.',
       severity: 'error',
-      from: { path: '^real/' },
-      to: { path: '^(protocols|session)/' },
+      from: { path: '^extensions/(hosted|live|maelstrom)/(?!cli/)' },
+      to: { path: '^(protocols|player)/' },
     },
     {
-      name: 'session-draws-nothing',
+      name: 'player-draws-nothing',
       comment:
-        'The terminal and the browser show the same session. What only one of them can do belongs to its own folder, and a ' +
+        'The terminal and the browser show the same player. What only one of them can do belongs to its own folder, and a ' +
         'package that draws (Ink, React) does too. The two of d3 only compute positions.',
       severity: 'error',
-      from: { path: '^session/' },
-      to: { path: `^(tui|web|cli)/|${anyPackage}`, pathNot: packages('yaml', 'd3-force', 'd3-hierarchy') },
+      from: { path: ['^player/', PURE_WEB] },
+      to: { path: `^(tui|cli)/|${anyPackage}`, pathNot: packages('yaml', 'd3-force', 'd3-hierarchy') },
     },
     {
       name: 'screens-know-no-protocol',
       comment:
         'A screen draws scenes, so it works for any protocol. Put what it needs into protocols/<name>/show/scene.ts.',
       severity: 'error',
-      from: { path: '^(session|tui|web)/', pathNot: '^web/worker/(main|own-systems)\\.ts$' },
+      from: { path: ['^(player|tui)/', BROWSER, PURE_WEB], pathNot: `${BROWSER}worker/(main|own-systems)\\.ts$` },
       to: { path: '^protocols/' },
     },
     {
       name: 'cli-asks-the-registry',
       comment: 'A command that names a protocol would have to change with each new one. Ask protocols/registry.ts.',
       severity: 'error',
-      from: { path: '^(platform|cli|scripts)/' },
+      from: { path: '^(loader|cli|scripts|extensions)/', pathNot: '/worker/own-systems[.]ts$' },
       to: { path: '^protocols/', pathNot: '^protocols/registry\\.ts$' },
     },
     {
@@ -237,7 +309,7 @@ export default {
         'A command prints, and returns an exit code, so its caller would have to parse text. Call the function that returns ' +
         'the data: search, minimize, explainRun, modelCheck, renderPage.',
       severity: 'error',
-      from: { path: '^cli/', pathNot: DISPATCHERS },
+      from: { path: CLI, pathNot: DISPATCHERS },
       to: { path: [...COMMANDS, DISPATCHERS] },
     },
     {
@@ -246,41 +318,33 @@ export default {
         'Ink and React take as long to load as a short run takes in all, and a run without a terminal needs neither. Write ' +
         "await import('../tui/...'); types may be imported as usual, they vanish.",
       severity: 'error',
-      from: { path: '^cli/' },
+      from: { path: CLI },
       to: { path: `^tui/|${packages('ink', 'react')}`, dynamic: false, dependencyTypesNot: ['type-only'] },
     },
     {
       name: 'no-imports-of-tui',
       comment: 'The dashboard is a leaf: with it gone, every run must still be the same.',
       severity: 'error',
-      from: { pathNot: '^(tui|cli|test|bench|scripts)/' },
+      from: { pathNot: ['^(tui|test|bench|scripts)/', CLI] },
       to: { path: '^tui/' },
     },
     {
       name: 'no-imports-of-web',
       comment:
         'The page runs in a browser, and is bundled for it. What a command must know of it are types; what both need belongs ' +
-        'in session/. Only the address of a run is made on both sides.',
+        'in player/. Only the address of a run is made on both sides.',
       severity: 'error',
-      from: { pathNot: '^(web|test|scripts)/' },
-      to: { path: '^web/', pathNot: '^web/link\\.ts$', dependencyTypesNot: ['type-only'] },
-    },
-    {
-      name: 'nothing-below-web-knows-it',
-      comment:
-        'web/ imports lib/, and through it platform/ and real/. So even a type that they share belongs in session/.',
-      severity: 'error',
-      from: { path: '^(lib|platform|real)/' },
-      to: { path: '^web/' },
+      from: { path: '^extensions/', pathNot: BROWSER },
+      to: { path: BROWSER, pathNot: `${BROWSER}link\\.ts$`, dependencyTypesNot: ['type-only'] },
     },
     {
       name: 'web-ui-calls-the-worker',
       comment:
         'Code of the worker would bring a second copy of the simulator into the script of the UI. Import only its types, and ' +
-        'add a request to web/worker/requests.ts.',
+        'add a request to worker/requests.ts.',
       severity: 'error',
-      from: { path: '^web/', pathNot: '^web/worker/' },
-      to: { path: '^web/worker/', dependencyTypesNot: ['type-only'] },
+      from: { path: BROWSER, pathNot: `${BROWSER}worker/` },
+      to: { path: `${BROWSER}worker/`, dependencyTypesNot: ['type-only'] },
     },
     {
       name: 'no-imports-of-lib',
@@ -288,24 +352,30 @@ export default {
         'These modules are for users of the npm package. Import what they export from where it is, so that they can change. ' +
         "Only the page hands them on, to a user's own system.",
       severity: 'error',
-      from: { pathNot: '^(lib|test|docs)/|^web/worker/own-systems\\.ts$' },
+      from: { pathNot: ['^(lib|test|docs)/', `${BROWSER}worker/own-systems\\.ts$`] },
       to: { path: '^lib/' },
     },
     {
       name: 'no-imports-of-cli',
       comment:
-        'The commands are the outermost shell. What another folder needs from there belongs in sim/, or in platform/ if it needs Node.',
+        'The commands are the outermost shell. What another folder needs from there belongs in sim/, or in loader/ if it needs Node.',
       severity: 'error',
-      from: { pathNot: '^(cli|test|bench|scripts)/' },
-      to: { path: '^cli/' },
+      from: { pathNot: ['^(test|bench|scripts)/', CLI, COMMAND_LIST] },
+      to: { path: CLI },
     },
     {
-      name: 'no-imports-of-platform',
+      name: 'no-imports-of-loader',
       comment:
         'Only the commands and the package find and load files and code. All other folders get the result as a value.',
       severity: 'error',
-      from: { pathNot: '^(platform|lib|cli|test|bench|scripts)/' },
-      to: { path: '^platform/' },
+      from: {
+        pathNot: [
+          '^(loader|lib|test|bench|scripts)/',
+          '^extensions/(web/page/|hosted/javascript/|maelstrom/load-program)',
+          CLI,
+        ],
+      },
+      to: { path: '^loader/' },
     },
     {
       name: 'no-imports-of-test-bench-or-scripts',
@@ -319,7 +389,7 @@ export default {
       comment:
         'In a cycle no file can be read, tested or moved first. Move what both sides need into a third file. Types count too. The one exception is the engine, which holds its parts, and whose type they know.',
       severity: 'error',
-      from: { path: '^(sim|protocols|real|lib|session|platform|cli|tui|web|test|bench|scripts)/' },
+      from: { path: `^(${CORE}|extensions|test|bench|scripts)/` },
       to: { circular: true, viaOnly: { pathNot: '^sim/engine/engine\\.ts$' } },
     },
     {
@@ -327,7 +397,7 @@ export default {
       comment:
         'A package that is there only because another one brought it goes away with that one. Declare it in package.json, or in the one of scripts/tools.',
       severity: 'error',
-      from: { path: '^(sim|protocols|real|lib|session|platform|cli|tui|web|test|bench|scripts)/' },
+      from: { path: `^(${CORE}|extensions|test|bench|scripts)/` },
       to: { dependencyTypes: ['npm-no-pkg', 'npm-unknown'], pathNot: packages(...listedFor('tools')) },
     },
     {
@@ -336,7 +406,7 @@ export default {
         'What a user runs must work with the packages of scripts/run alone: the first command installs only these. Types ' +
         "vanish, and are exempt. The test runner and the drivers of a queue are the user's own.",
       severity: 'error',
-      from: { path: '^(sim|protocols|real|lib|session|platform|cli|tui|web)/', pathNot: '^lib/test/runner\\.ts$' },
+      from: { path: `^(${CORE}|extensions)/`, pathNot: '^lib/test/runner\\.ts$' },
       to: {
         path: anyPackage,
         dependencyTypesNot: ['type-only'],
@@ -349,7 +419,7 @@ export default {
       severity: 'error',
       // Files in `testdata`, the benchmark's systems and the sabotaged systems stand for a user's files, which import the package by its name.
       from: {
-        path: '^(sim|protocols|real|lib|session|platform|cli|tui|web|test|bench|scripts)/',
+        path: `^(${CORE}|extensions|test|bench|scripts)/`,
         pathNot: '/testdata/|^bench/scenarios/|^test/e2e/sabotage/systems[.]ts$|^test/support/systems/saboteurs[.]ts$',
       },
       to: { couldNotResolve: true },

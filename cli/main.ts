@@ -1,11 +1,12 @@
 /** The entry of the `peerscope` command. */
 
+import * as extensions from '../extensions/index.ts';
 import { isMemoryScarce, onOutOfMemory } from '../loader/process/memory.ts';
 import { reportError, runProgram } from './program.ts';
 import { processShell } from './shell/shell.ts';
 import { optimizeFully, restoreV8, tuneV8, tuneV8For } from './shell/v8.ts';
 
-const shell = processShell();
+const shell = processShell(extensions);
 // Errors in streams and timers reach no `await`, so they are reported here.
 process.on('uncaughtException', end);
 

@@ -5,9 +5,16 @@
  *
  * @module
  */
+import * as extensions from '../extensions/library.ts';
+import type { ProtocolTypes } from '../sim/protocol.ts';
+import { errorAtCallSite } from './test/caller.ts';
+import { defineFuzzTest, type FuzzInput } from './test/fuzz.ts';
+import type { Named, Names } from './test/names.ts';
+import type { AnySystem } from './test/scenario.ts';
+
 export type { MemoryObservation } from '../sim/contract/world.ts';
 export type { Check, Checks, CheckWithMemory } from './test/checks.ts';
-export { type FuzzInput, type FuzzOptions, fuzz } from './test/fuzz.ts';
+export type { FuzzInput, FuzzOptions } from './test/fuzz.ts';
 export type { Named, Names } from './test/names.ts';
 export type {
   Duration,
@@ -20,3 +27,23 @@ export type {
 } from './test/scenario.ts';
 export { Run, simulate } from './test/simulate.ts';
 export type { Load, Variations } from './test/variations.ts';
+
+/**
+ * Defines a test that runs the system many times. Each run has another network, other faults and
+ * other operations, within the options. If a property or the contract is violated, the test shrinks
+ * the run, and fails with a counterexample. It also fails if it could not decide a property.
+ *
+ * ```ts
+ * fuzz('the ring heals', ring, { nodes: [3, 12], faults: ['crash', 'partition'], eventually: ['one ring'] });
+ * ```
+ *
+ * Without `always` and `eventually`, each property of the system that was once true must be true at
+ * the end.
+ */
+export function fuzz<P extends ProtocolTypes, Settings, N extends Names = Names>(
+  name: string,
+  system: AnySystem<P, Settings> & Named<N>,
+  options: FuzzInput<P, Settings, N> = {},
+): void {
+  defineFuzzTest(name, system, options, { errorHere: errorAtCallSite(fuzz), extensions });
+}

@@ -6,7 +6,7 @@ import { markTested } from '../sim/contract/strictness.ts';
 import type { System } from '../sim/index.ts';
 import type { Code } from '../sim/report/code.ts';
 import { findCode } from './code.ts';
-import type { LoadContext } from './context.ts';
+import { type LoadContext, type LoaderExtensions, requireExtension } from './context.ts';
 import { codeAtVersion } from './legacy-code.ts';
 import { InputError } from './process/errors.ts';
 import { importExternal } from './process/import-external.ts';
@@ -31,7 +31,7 @@ export function withOwnSystems<Context extends LoadContext>(
     if (code?.isGuessed) warn?.(`Using the gallery's ${code.name}; --systems names a module with your own\n`);
     // The user's code may fill the heap in a single step.
     if (code !== null) context.guardMemory?.();
-    return addOwnSystems(await builtInSystems(), code);
+    return addOwnSystems(await builtInSystems(), code, context.extensions);
   };
   const systems = async (version: Versioned = {}) => {
     const code = isCorrected(version, 'modulesKeepValues') ? null : await codeAtVersion(findCode(context), version);
@@ -43,10 +43,14 @@ export function withOwnSystems<Context extends LoadContext>(
 }
 
 /** @throws InputError if the code cannot be loaded, or has no systems. */
-export async function addOwnSystems(known: Systems, code: Code | null): Promise<Systems> {
+export async function addOwnSystems(
+  known: Systems,
+  code: Code | null,
+  extensions: LoaderExtensions | undefined,
+): Promise<Systems> {
   if (code === null) return known;
   if (code.kind === 'program') {
-    const { loadProgramSystems } = await import('../extensions/maelstrom/cli/load-program.ts');
+    const { loadProgramSystems } = await requireExtension(extensions?.loadPrograms, 'maelstrom')();
     return new Map([...known, ...(await loadProgramSystems(code)).map((each) => [each.name, each] as const)]);
   }
   const file = formatUserPath(code.path);
@@ -99,14 +103,16 @@ async function describeLoadError(module: string, error: Error): Promise<string> 
 /** Node does not tell where it is. */
 async function findSyntaxError(module: string, { name }: Error): Promise<string | null> {
   const { readImportedFiles } = await import('./typescript/bundler.ts');
-  const { compile, hintAtSyntax } = await import('../extensions/hosted/javascript/load/compile.ts');
-  const { removeTypes, TYPESCRIPT } = await import('./typescript/strip-types.ts');
+  const { parseAs, TypeScriptOutputParser } = await import('./typescript/parse.ts');
+  const { hintAtSyntax, removeTypes, TYPESCRIPT } = await import('./typescript/strip-types.ts');
   for (const [file, text] of await readImportedFiles(module)) {
     try {
-      if (!file.endsWith('.json')) removeTypes(text);
+      if (file.endsWith('.json')) continue;
+      const code = removeTypes(text.replace(/^\uFEFF/, ''));
       // sucrase passes on some syntax that Node lacks, such as decorators.
-      if (name === 'SyntaxError' && TYPESCRIPT.test(file))
-        compile({ text, extension: '.mts', isInModulePackage: true });
+      if (name !== 'SyntaxError' || !TYPESCRIPT.test(file)) continue;
+      const tree = parseAs('module', code, TypeScriptOutputParser);
+      if (tree instanceof Error) throw tree;
     } catch (error) {
       const { message, loc } = error as Error & { loc?: { line: number; column: number } };
       if (loc === undefined) continue;

@@ -1,4 +1,3 @@
-import { MAX_RECORDING_BYTES } from '../extensions/grading/homework/files.ts';
 import type { RunData } from '../player/run-data.ts';
 import { escapeLine, shellQuote } from '../sim/base/escape.ts';
 import { explainUnreadable } from '../sim/base/formats.ts';
@@ -12,6 +11,7 @@ import {
   readRecording,
 } from '../sim/recording/read.ts';
 import type { Recording } from '../sim/recording/recording.ts';
+import { MAX_RECORDING_BYTES } from '../sim/recording/size.ts';
 import type { FileContext } from './context.ts';
 import { InputError, orNull, tryOrExplain } from './process/errors.ts';
 import { commandName, type Env, resolveUserPath } from './process/user.ts';

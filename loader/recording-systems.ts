@@ -37,7 +37,7 @@ export async function systemsForRecording(
   const { name, version } = readHead(recording);
   const load = async (found: Code | null) => {
     const code = await codeAtVersion(found, version);
-    return { systems: await addOwnSystems(builtIn, code), code };
+    return { systems: await addOwnSystems(builtIn, code, context.extensions), code };
   };
   const has = ({ systems }: RecordingSystems) => name === '' || systems.has(name) || systems.has(name.toLowerCase());
   let found = await load(context.givenCode?.() ?? null);

@@ -10,6 +10,7 @@ import { runProgram } from '../cli/program.ts';
 import { EXIT, type ExitCode } from '../cli/shell/exit-code.ts';
 import { processShell } from '../cli/shell/shell.ts';
 import { table } from '../cli/text/layout.ts';
+import * as extensions from '../extensions/index.ts';
 import { defaultFolder } from '../extensions/study/cli/folder.ts';
 import { groupBy } from '../sim/base/collections.ts';
 
@@ -23,7 +24,7 @@ if (chosen.length === 0) {
   process.exit(EXIT.wrongInput);
 }
 
-const shell = processShell();
+const shell = processShell(extensions);
 const rows: (readonly string[])[] = [];
 const all: { readonly reference: string; readonly verdicts: readonly string[] }[] = [];
 let worst: ExitCode = EXIT.ok;

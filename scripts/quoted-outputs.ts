@@ -6,6 +6,7 @@
 import { readdirSync } from 'node:fs';
 import { runProgram } from '../cli/program.ts';
 import type { Shell, Sink } from '../cli/shell/shell.ts';
+import * as extensions from '../extensions/index.ts';
 import { systems } from '../protocols/registry.ts';
 
 /** The README and all pages below `docs/`. */
@@ -60,6 +61,7 @@ export function createCapturingShell(out: string[], err: string[]): Shell {
     columns: 80,
   });
   return {
+    extensions,
     out: sink(out),
     err: sink(err),
     env: { PEERSCOPE_COMMAND: './peerscope' },

@@ -4,8 +4,7 @@
  * from here.
  */
 import type { Command, CommandUnknownOpts } from '@commander-js/extra-typings';
-import { commandName } from '../../loader/process/user.ts';
-import type { Shell } from '../shell/shell.ts';
+import { commandName, type Env } from '../../loader/process/user.ts';
 
 interface CommandHelp {
   readonly name: string;
@@ -25,7 +24,7 @@ export type OptionsOf<Declare extends (add: AddCommand) => { opts(): object }> =
   ReturnType<ReturnType<Declare>['opts']>
 >;
 
-export function commandFactory(parent: CommandUnknownOpts, env: Shell['env']): AddCommand {
+export function commandFactory(parent: CommandUnknownOpts, env: Env): AddCommand {
   return ({ name, summary, description, notes, examples: lines, isDefault = false }) => {
     const command = parent.command(name, { isDefault }).summary(summary).description(description);
     if (notes !== undefined) command.addHelpText('after', `\n${notes}`);
@@ -34,7 +33,7 @@ export function commandFactory(parent: CommandUnknownOpts, env: Shell['env']): A
 }
 
 /** The end of a command's help. @param lines the arguments of each example. */
-export function examples(env: Shell['env'], ...lines: readonly string[]): string {
+export function examples(env: Env, ...lines: readonly string[]): string {
   const command = commandName(env);
   const commands = lines.map((line) => {
     // npm would print two lines of its own into the file.

@@ -59,7 +59,12 @@ export function configureMainHelp(program: Command, env: Shell['env']): void {
     );
     const width = Math.max(...[...summaries.keys()].map(({ length }) => length));
     const groups = Object.entries(COMMAND_GROUPS).map(([heading, names]) =>
-      [heading, ...names.map((name) => help.formatItem(name, width, summaries.get(name) ?? '', help))].join('\n'),
+      [
+        heading,
+        ...names
+          .filter((name) => summaries.has(name))
+          .map((name) => help.formatItem(name, width, summaries.get(name) ?? '', help)),
+      ].join('\n'),
     );
     const more = `${program.name()} run --help has the options of a run, terms and exit codes.\n`;
     return [usage, description, examples(env, ...EXAMPLES).trim(), ...groups, options, more].join('\n\n');

@@ -38,3 +38,8 @@ export function parseInteger(option: string, text: string, least: number): numbe
   if (value >= least) return value;
   throw invalidOption(option, text, `a whole number, at least ${least}`);
 }
+
+export const BIN = [
+  '--bin <program>',
+  'a program for Maelstrom: JavaScript, TypeScript, Python, Go, or any executable',
+] as const;

@@ -1,7 +1,7 @@
 import { closeSync, ftruncateSync, openSync, rmSync, writeSync } from 'node:fs';
 import { describeError, describeWriteFailure, InputError } from '../../loader/process/errors.ts';
 import type { IncompleteFile } from './incomplete.ts';
-import { type OutputTarget, parseDescriptor } from './outputs.ts';
+import { type OutputTarget, parseDescriptor } from './target.ts';
 import { commitTempFile, createTempFile } from './write.ts';
 
 const BUFFERED_CHARACTERS = 1 << 18;

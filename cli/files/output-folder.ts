@@ -12,7 +12,8 @@ import { escapeLine } from '../../sim/base/escape.ts';
 import { tryWrite } from '../cores/journal.ts';
 import type { Shell } from '../shell/shell.ts';
 import { withLock } from './lock.ts';
-import { confirm, resolveTarget } from './outputs.ts';
+import { confirm } from './outputs.ts';
+import { resolveTarget } from './target.ts';
 import { writeAtomically } from './write.ts';
 
 type Content = string | Uint8Array;

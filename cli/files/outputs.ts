@@ -3,37 +3,14 @@
  * another output, and it replaces an existing file only if the user agrees. Devices and pipes need
  * no protection.
  */
-import { accessSync, constants, lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
-import { basename, dirname, join, resolve, sep } from 'node:path';
+import { accessSync, constants } from 'node:fs';
+import { dirname, sep } from 'node:path';
 import { describeWriteFailure, InputError, orNull, tryOrExplain } from '../../loader/process/errors.ts';
 import { resolveUserPath } from '../../loader/process/user.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { Shell } from '../shell/shell.ts';
 import { ask } from '../shell/terminal.ts';
-
-export interface OutputTarget {
-  /** As the user wrote it. */
-  readonly path: string;
-  /** The file after following links. */
-  readonly file: string;
-  /** What is there now. `other` cannot be replaced by a file: a device, a pipe, a folder. */
-  readonly holds: 'nothing' | 'file' | 'other';
-}
-
-export function resolveTarget(path: string, env: Shell['env']): OutputTarget {
-  const named = resolveUserPath(path, env);
-  // Also when the shell has redirected them to a file.
-  if (parseDescriptor(named) !== null) return { path, file: named, holds: 'other' };
-  const stats = statOrNull(named);
-  return { path, file: resolveLinks(named), holds: stats === null ? 'nothing' : stats.isFile() ? 'file' : 'other' };
-}
-
-/** The number in `/dev/fd/3`; null for other paths. */
-export function parseDescriptor(file: string): number | null {
-  const [, name, number] = /^\/dev\/(stdout|stderr|fd\/(\d+))$/.exec(file) ?? [];
-  if (name === undefined) return null;
-  return name === 'stdout' ? 1 : name === 'stderr' ? 2 : Number(number);
-}
+import { type OutputTarget, resolveTarget, statOrNull } from './target.ts';
 
 export class Outputs {
   private readonly shell: Shell;
@@ -115,25 +92,8 @@ function describeOutput(what: string): string {
   return `the ${what} of this run`;
 }
 
-/** Follows links, also for a file that does not exist yet. */
-function resolveLinks(path: string): string {
-  try {
-    return realpathSync(path);
-  } catch (error) {
-    const folder = dirname(path);
-    if ((error as NodeJS.ErrnoException).code !== 'ENOENT' || folder === path) return path;
-    const target = join(resolveLinks(folder), basename(path));
-    const isLink = lstatSync(target, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-    return isLink ? resolveLinks(resolve(dirname(target), readlinkSync(target))) : target;
-  }
-}
-
 /** One file can have several names without symbolic links: upper and lower case, or hard links. */
 function isSame(a: string, b: string): boolean {
   const [one, other] = [statOrNull(a), statOrNull(b)];
   return a === b || (one !== null && other !== null && one.ino === other.ino && one.dev === other.dev);
-}
-
-function statOrNull(path: string) {
-  return orNull(() => statSync(path, { bigint: true }));
 }

@@ -5,7 +5,7 @@ import type { Recording, RecordingEnd } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import type { Shell } from '../shell/shell.ts';
 import type { IncompleteFile } from './incomplete.ts';
-import type { OutputTarget } from './outputs.ts';
+import type { OutputTarget } from './target.ts';
 import { commitTempFile, createTempFile, writeAtomically } from './write.ts';
 
 /** The time between two writes. A killed process loses at most this much. */

@@ -5,11 +5,13 @@ import { escapeText } from '../../sim/base/escape.ts';
 import { FORMATS } from '../../sim/base/formats.ts';
 import type { Plan } from '../../sim/index.ts';
 import { EXIT } from './exit-code.ts';
+import type { Extensions } from './extensions.ts';
 
 /** Everything outside the program that a command uses. */
 export interface Shell extends LoadContext, Pace {
   readonly out: Sink;
   readonly err: Sink;
+  readonly extensions: Extensions<Shell>;
   /** Whether a child process has the same built-in systems, because they are those of the registry. */
   readonly canFork?: boolean;
   /** Called before the only run of a command, if it has a process of its own. */
@@ -73,8 +75,9 @@ export async function withAbortSignal<T>(
   return [await work(controller.signal).finally(stop), controller.signal.reason ?? null];
 }
 
-export function processShell(): Shell {
+export function processShell(extensions: Extensions<Shell>): Shell {
   return {
+    extensions,
     out: createSink(process.stdout),
     err: createSink(process.stderr),
     env: process.env,

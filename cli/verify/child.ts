@@ -1,5 +1,6 @@
 /** A new process that runs scenarios for `verify`. Its argument is the module of the user's own systems. */
 
+import * as extensions from '../../extensions/library.ts';
 import { addOwnSystems } from '../../loader/own-systems.ts';
 import { onOutOfMemory } from '../../loader/process/memory.ts';
 import { systems as known } from '../../protocols/registry.ts';
@@ -20,7 +21,7 @@ export interface TrackRequest {
 export type TrackResponse = { readonly track: RunDigest } | { readonly error: string };
 
 onOutOfMemory(() => process.exit(EXIT.wrongInput));
-const systems = await addOwnSystems(known, JSON.parse(process.argv[2]));
+const systems = await addOwnSystems(known, JSON.parse(process.argv[2]), extensions);
 tuneV8();
 
 process.on('message', (request: TrackRequest) => {

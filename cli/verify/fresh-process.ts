@@ -4,7 +4,7 @@ import { outOfMemory } from '../../loader/process/memory.ts';
 import type { Code } from '../../sim/report/code.ts';
 import type { RunDigest } from '../../sim/tools/compare/run-digest.ts';
 import { EXIT } from '../shell/exit-code.ts';
-import { MODULE_OPTIONS, VERIFY_CHILD } from '../shell/modules.ts';
+import { MODULE_OPTIONS, resolveEntry } from '../shell/modules.ts';
 import type { TrackRequest, TrackResponse } from './child.ts';
 
 /** A new process, which has run nothing before. */
@@ -14,7 +14,7 @@ export class FreshProcess {
   private onResponse: ((response: TrackResponse) => void) | null = null;
 
   constructor(code: Code | null) {
-    this.child = fork(VERIFY_CHILD, [JSON.stringify(code)], {
+    this.child = fork(resolveEntry('./child.ts', import.meta.url), [JSON.stringify(code)], {
       execArgv: [...MODULE_OPTIONS],
       serialization: 'advanced',
       // Ctrl-C must reach only the parent, which prints the result and then ends this process.

@@ -1,6 +1,7 @@
 /** Tests that a scenario and a seed always give the same run, in this process and in a new one. */
 
 import { findCode } from '../../loader/code.ts';
+import { requireExtension } from '../../loader/context.ts';
 import { codeAtVersion } from '../../loader/legacy-code.ts';
 import { loadSource, type Source } from '../../loader/load.ts';
 import { InputError } from '../../loader/process/errors.ts';
@@ -42,7 +43,7 @@ interface VerifyResult {
 export async function verify(files: readonly string[], options: VerifyOptions, shell: Shell): Promise<ExitCode> {
   if (options.sample !== undefined) {
     if (options.json === true) throw new InputError('--json does not work with --sample');
-    const { verifyStudy } = await import('../../extensions/study/cli/verify.ts');
+    const { verifyStudy } = await requireExtension(shell.extensions.study, 'study').loadVerification();
     const sample = parseInteger('--sample', options.sample, 1);
     const codes: ExitCode[] = [];
     for (const file of files) codes.push(await verifyStudy(file, sample, shell));

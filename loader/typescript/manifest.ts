@@ -2,7 +2,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type PathConditions, type PathConditionsMap, resolveExports, resolveImports } from 'resolve-pkg-maps';
-import type { ImportKind } from '../../extensions/hosted/javascript/boundary.ts';
+
+/** A package may have other files for `import` than for `require`. */
+export type ImportKind = 'import' | 'require';
 
 interface Manifest {
   readonly folder: string;

@@ -2,7 +2,7 @@
 import { realpathSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { ImportKind } from '../../extensions/hosted/javascript/boundary.ts';
+import type { ImportKind } from './manifest.ts';
 import { isInModulePackage, mapSpecifier } from './manifest.ts';
 import { resolveTypeScriptImport } from './paths.ts';
 

@@ -78,3 +78,9 @@ function restoreLines(code: string, map: SourceMap): string {
   }
   return result + code.slice(copied);
 }
+
+/** A further line for a syntax error in this line of the text, if it has valid TypeScript that no loader compiles. */
+export function hintAtSyntax(text: string, line: number): string {
+  const isUnsupported = /(?:^|[\s({,])(?:@\w|accessor\s+[#\w])/.test(text.split('\n')[line - 1] ?? '');
+  return isUnsupported ? '\n  hint: decorators and "accessor" are not supported; compile this code with tsc first' : '';
+}

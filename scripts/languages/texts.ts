@@ -49,14 +49,15 @@ export function listedLessons(runs: readonly SiteRun[]): readonly string[] {
 }
 
 /** The code that makes the sentences of a run. */
-export const sourcesOfRuns = () =>
-  ['protocols', 'player', 'sim', 'extensions/grading', 'extensions/study', 'extensions/web/authoring'].flatMap(
-    sourcesIn,
-  );
+export const sourcesOfRuns = () => [
+  ...['protocols', 'player', 'sim'].flatMap((folder) => sourcesIn(folder)),
+  ...sourcesIn('extensions', /^(export|grading|study|web)[\\/](?!(cli|browser|page)[\\/])/),
+];
 
-function sourcesIn(folder: string): readonly string[] {
+/** @param only a pattern for the path inside the folder. */
+function sourcesIn(folder: string, only = /./): readonly string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.tsx?$/.test(file))
+    .filter((file) => /\.tsx?$/.test(file) && only.test(file))
     .sort()
     .map((file) => readFileSync(join(folder, file), 'utf8'));
 }

@@ -36,3 +36,5 @@ export function shellQuote(text: string): string {
   if (/^(?![@=])[\w@%+=:./-]+$/.test(text)) return text;
   return /["$`!]|\\(\\|\n|$)/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`;
 }
+
+export const escapeHtml = (text: string) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);

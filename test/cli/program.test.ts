@@ -10,7 +10,7 @@ import { compareTranscript, copiedFolder } from './transcript.ts';
 
 test('the help of each command', () => compareTranscript(`${import.meta.dirname}/testdata/help.txt`));
 
-const commands = createProgram(processShell(), () => {})
+const commands = createProgram(processShell({}), () => {})
   .commands.map((command) => command.name())
   .filter((name) => name !== 'run');
 

@@ -1,7 +1,7 @@
 import fs, { realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { resolveTarget } from '../../cli/files/outputs.ts';
+import { resolveTarget } from '../../cli/files/target.ts';
 import { writeOutput } from '../../cli/files/write.ts';
 import { isFolder, listFolder, readBytes, readScenario, readText, readTextAt } from '../../loader/read.ts';
 import { extractRecording, isRecording, readRecordingBytes } from '../../loader/read-recording.ts';

@@ -1,8 +1,8 @@
 /** `export`: writes a run for other tools. */
 
-import type { ExportOptions } from '../../../cli/commands/tools.ts';
 import { LineFile } from '../../../cli/files/line-file.ts';
-import { Outputs, type OutputTarget } from '../../../cli/files/outputs.ts';
+import { Outputs } from '../../../cli/files/outputs.ts';
+import type { OutputTarget } from '../../../cli/files/target.ts';
 import { warnOfUnusedParts } from '../../../cli/replay/unused-parts.ts';
 import { checkNames, transcriptChoice } from '../../../cli/run/answers.ts';
 import { playAll } from '../../../cli/run/drive.ts';
@@ -20,6 +20,7 @@ import { mermaidDiagram } from '../mermaid.ts';
 import { perfettoLines } from '../perfetto.ts';
 import { shivizLines } from '../shiviz.ts';
 import { filterTimeline, type Timeline, TimelineWriter } from '../timeline.ts';
+import type { ExportOptions } from './command.ts';
 
 interface ExportResult {
   readonly lines: Iterable<string>;

@@ -1,7 +1,8 @@
 /** `replay <folder>`: grades the homework of a class, in a folder or a zip file. Each file gets a line. */
 import { dirname } from 'node:path';
 import type { ReplayOptions } from '../../../cli/commands/running.ts';
-import { Outputs, resolveTarget } from '../../../cli/files/outputs.ts';
+import { Outputs } from '../../../cli/files/outputs.ts';
+import { resolveTarget } from '../../../cli/files/target.ts';
 import { writeOutput } from '../../../cli/files/write.ts';
 import { EXIT, type ExitCode } from '../../../cli/shell/exit-code.ts';
 import { printJson, printLines, type Shell } from '../../../cli/shell/shell.ts';

@@ -5,7 +5,7 @@
  */
 
 import { type ChildProcess, fork } from 'node:child_process';
-import { GRADING_CHILD, MODULE_OPTIONS } from '../../../cli/shell/modules.ts';
+import { MODULE_OPTIONS, resolveEntry } from '../../../cli/shell/modules.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { systemsForRecording } from '../../../loader/recording-systems.ts';
 import type { Code } from '../../../sim/report/code.ts';
@@ -81,7 +81,7 @@ export class GradingProcess {
   private start(): ChildProcess {
     // A limit in NODE_OPTIONS is the user's choice.
     const hasLimit = /max[-_]old[-_]space[-_]size/.test(process.env.NODE_OPTIONS ?? '');
-    this.child = fork(GRADING_CHILD, {
+    this.child = fork(resolveEntry('./grading-child.ts', import.meta.url), {
       execArgv: [...MODULE_OPTIONS, ...(hasLimit ? [] : [`--max-old-space-size=${MAX_HEAP_MIB}`])],
       serialization: 'advanced',
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],

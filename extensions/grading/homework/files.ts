@@ -1,9 +1,5 @@
 /** The files of a class, and what grading says about each of them. All of it is serializable. */
-import { MAX_DATA_LENGTH } from '../../../sim/scenario/language/bounds.ts';
 import type { GradedSubmission } from '../grade-submission.ts';
-
-/** Enough for a scenario of 1 MiB with its data, and a long session. */
-export const MAX_RECORDING_BYTES = 4 * 1_048_576 + MAX_DATA_LENGTH;
 
 /** A file on the disk, in a browser, or in a zip file. */
 export interface InputFile {
@@ -53,5 +49,3 @@ export const otherRow = (file: string, why: string): UngradedRow => ({
   status: 'other',
   text: `not a submission: ${why}`,
 });
-
-export const mebibytes = (bytes: number) => `${Math.round(bytes / 1_048_576)} MiB`;

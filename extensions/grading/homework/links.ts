@@ -1,7 +1,7 @@
 /** Finds the URLs of runs in any text: a note, an email, a browser's shortcut, a form's export. */
 import { Inflate } from 'fflate';
 import { formatNumber } from '../../../sim/base/format.ts';
-import { MAX_RECORDING_BYTES, mebibytes } from './files.ts';
+import { MAX_RECORDING_BYTES, mebibytes } from '../../../sim/recording/size.ts';
 
 const MAX_LINKS = 1_000;
 

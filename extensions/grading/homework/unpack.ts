@@ -6,15 +6,8 @@
 import { decodeTextLossy } from '../../../sim/files/text.ts';
 import { extractEmbeddedRun } from '../../../sim/recording/html-file.ts';
 import { RECORDING_HEADER } from '../../../sim/recording/recording.ts';
-import {
-  type FoundRecording,
-  failedRow,
-  type InputFile,
-  MAX_RECORDING_BYTES,
-  mebibytes,
-  otherRow,
-  type UngradedRow,
-} from './files.ts';
+import { MAX_RECORDING_BYTES, mebibytes } from '../../../sim/recording/size.ts';
+import { type FoundRecording, failedRow, type InputFile, otherRow, type UngradedRow } from './files.ts';
 import { decodeLink, findLinks } from './links.ts';
 import { isOfficeDocument, isZip, MAX_ZIP_BYTES, type Nesting, openZip } from './zip.ts';
 

@@ -4,7 +4,8 @@
  */
 import { strFromU8, type UnzipFileInfo, unzipSync } from 'fflate';
 import { formatNumber } from '../../../sim/base/format.ts';
-import { type InputFile, mebibytes } from './files.ts';
+import { mebibytes } from '../../../sim/recording/size.ts';
+import type { InputFile } from './files.ts';
 
 const MIB = 1_048_576;
 

@@ -1,4 +1,6 @@
 /** All that crosses the boundary between Peerscope and a realm. Both sides import this file. */
+
+import type { ImportKind } from '../../../loader/typescript/manifest.ts';
 import type { Launch, Output, Process } from '../program.ts';
 
 /** An export of another module. The name is null for that module's namespace object. */
@@ -22,9 +24,6 @@ export interface ModuleSyntax {
   /** Whether it exports only through `module.exports`, as TypeScript's `export =` does. */
   readonly hasCommonJsExports: boolean;
 }
-
-/** A package may have other files for `import` than for `require`. */
-export type ImportKind = 'import' | 'require';
 
 /** One file of the user's, or of an npm package. */
 export interface BundledFile {

@@ -7,11 +7,12 @@ import { join } from 'node:path';
 import { parseInteger } from '../../../cli/commands/options.ts';
 import { showDashboard } from '../../../cli/dashboard/open.ts';
 import { type IncompleteFile, incompleteLines } from '../../../cli/files/incomplete.ts';
-import { Outputs, type OutputTarget } from '../../../cli/files/outputs.ts';
+import { Outputs } from '../../../cli/files/outputs.ts';
+import type { OutputTarget } from '../../../cli/files/target.ts';
 import { liveReport } from '../../../cli/replay/logged-run.ts';
 import { print } from '../../../cli/run/headless.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../../../cli/shell/exit-code.ts';
-import { LIVE_PARTICIPANT, MODULE_OPTIONS } from '../../../cli/shell/modules.ts';
+import { MODULE_OPTIONS, resolveEntry } from '../../../cli/shell/modules.ts';
 import { printLines, type Shell, withSignalHandler } from '../../../cli/shell/shell.ts';
 import { interactiveTerminal } from '../../../cli/shell/terminal.ts';
 import { loadSource, type Source } from '../../../loader/load.ts';
@@ -198,7 +199,7 @@ function createTemporaryFolder(): string {
 }
 
 function forkParticipant(scenario: ParticipantScenario) {
-  const child = fork(LIVE_PARTICIPANT, {
+  const child = fork(resolveEntry('./participant.ts', import.meta.url), {
     execArgv: [...MODULE_OPTIONS],
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],

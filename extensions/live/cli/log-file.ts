@@ -4,8 +4,8 @@
  */
 import { closeSync, openSync, writeSync } from 'node:fs';
 import type { IncompleteFile } from '../../../cli/files/incomplete.ts';
-import type { OutputTarget } from '../../../cli/files/outputs.ts';
 import { writeRecordingFile } from '../../../cli/files/recording-file.ts';
+import type { OutputTarget } from '../../../cli/files/target.ts';
 import { describeError } from '../../../loader/process/errors.ts';
 import { LogAppender, type Segment } from '../../../sim/recording/appended-log.ts';
 import type { Recorder } from '../../../sim/recording/recorder.ts';

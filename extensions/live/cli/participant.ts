@@ -5,6 +5,7 @@ import { addOwnSystems } from '../../../loader/own-systems.ts';
 import { systems as known } from '../../../protocols/registry.ts';
 import type { Code } from '../../../sim/report/code.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
+import * as extensions from '../../library.ts';
 import { runParticipant } from '../participant.ts';
 
 export interface ParticipantScenario {
@@ -16,6 +17,6 @@ export interface ParticipantScenario {
 }
 
 const [{ text, code, ...options }] = (await once(process, 'message')) as [ParticipantScenario];
-const loaded = loadScenario(text, { ...options, systems: await addOwnSystems(known, code), stored: true });
+const loaded = loadScenario(text, { ...options, systems: await addOwnSystems(known, code, extensions), stored: true });
 if (!loaded.ok) throw new Error('the scenario is valid in one process and invalid in another');
 runParticipant(loaded.plan);

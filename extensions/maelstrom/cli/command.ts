@@ -1,12 +1,7 @@
 /** `maelstrom test`. The options have the names and defaults that Maelstrom gives them. */
 import type { CommandUnknownOpts } from '@commander-js/extra-typings';
 import type { AddCommand, OptionsOf } from '../../../cli/commands/command.ts';
-import { AS_JSON, NO_COLOR, QUIET } from '../../../cli/commands/options.ts';
-
-export const BIN = [
-  '--bin <program>',
-  'a program for Maelstrom: JavaScript, TypeScript, Python, Go, or any executable',
-] as const;
+import { AS_JSON, BIN, NO_COLOR, QUIET } from '../../../cli/commands/options.ts';
 
 export const maelstromCommand = (add: AddCommand) =>
   add({

@@ -9,7 +9,7 @@ import { shellQuote } from '../../../sim/base/escape.ts';
 import type { Code } from '../../../sim/report/code.ts';
 import type { Command } from '../../hosted/real-time/child.ts';
 import { readShebang } from '../../hosted/shebang.ts';
-import { detectLanguage } from './load-program.ts';
+import { detectLanguage } from '../load-program.ts';
 
 /** The first bytes of an executable, in hexadecimal: Mach-O on macOS, and ELF elsewhere. */
 const NATIVE_MAGIC = process.platform === 'darwin' ? /^(cffaedfe|cafebabe)/ : /^7f454c46/;

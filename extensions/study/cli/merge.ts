@@ -29,7 +29,7 @@ export async function mergeStudy(
 ): Promise<ExitCode> {
   const [loaded, code] = await Promise.all([
     loadStudy({ file: portableJoin(folders[0], STUDY) }, shell),
-    codeHash(findCode(shell)),
+    codeHash(findCode(shell), shell.extensions),
   ]);
   const found = readJournals(folders, shell.env);
   if (found.length === 0) throw new InputError(`${folders.join(', ')}: there is no run in any journal`);

@@ -3,8 +3,7 @@
  * Its series also differ in shape, for colour-blind readers.
  */
 import * as Plot from '@observablehq/plot';
-import { escapeLine } from '../../../sim/base/escape.ts';
-import { escapeHtml } from '../../web/page/html.ts';
+import { escapeHtml, escapeLine } from '../../../sim/base/escape.ts';
 import { buildCurves, isCurve } from '../curves.ts';
 import { heading } from '../format.ts';
 import { buildPanels, type Panel } from '../panels.ts';

@@ -1,7 +1,8 @@
 /** The results of a study as one HTML file: plots, tables, and how to reproduce them. */
 
 import packageJson from '../../../package.json' with { type: 'json' };
-import { cspHash, escapeHtml, renderDocument } from '../../web/page/html.ts';
+import { escapeHtml } from '../../../sim/base/escape.ts';
+import { cspHash, renderDocument } from '../../web/page/html.ts';
 import { compareWithPublished } from '../comparison.ts';
 import { bandText, chooseScales, heading, intervalText, numberText, type Scale } from '../format.ts';
 import type { Panel } from '../panels.ts';

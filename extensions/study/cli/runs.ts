@@ -2,7 +2,7 @@
 
 import { codeHash } from '../../../cli/cores/code-hash.ts';
 import { Pool, withPool } from '../../../cli/cores/pool.ts';
-import { STUDY_WORKER } from '../../../cli/shell/modules.ts';
+import { resolveEntry } from '../../../cli/shell/modules.ts';
 import type { EndSignal, Shell } from '../../../cli/shell/shell.ts';
 import { findCode } from '../../../loader/code.ts';
 import { abortedResult, type RunResult, type RunTask } from '../run.ts';
@@ -60,9 +60,9 @@ export async function studyThreads(workers: number, shell: Shell): Promise<Pool<
   shell.beforeStudy?.();
   const code = findCode(shell);
   const unstarted = new Int32Array(new SharedArrayBuffer(4)).fill(workers);
-  const data: WorkerData = { code, hash: await codeHash(code), unstarted };
+  const data: WorkerData = { code, hash: await codeHash(code, shell.extensions), unstarted };
   const fatal = ({ task }: StudyJob, message: string) => abortedResult(task, message);
-  return new Pool({ workers, worker: STUDY_WORKER, data, fatal });
+  return new Pool({ workers, worker: resolveEntry('./thread.ts', import.meta.url), data, fatal });
 }
 
 /** @param texts the scenarios. */

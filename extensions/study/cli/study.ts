@@ -34,7 +34,10 @@ export async function study(file: string, options: StudyOptions, shell: Shell): 
   const workers = threadCount(options.workers);
   const shard = options.shard === undefined ? null : parseShard(options.shard);
   const server = options.queue === undefined ? null : await QueueServer.connect(options.queue, shell);
-  const [loaded, code] = await Promise.all([loadStudy({ file, ...options }, shell), codeHash(findCode(shell))]);
+  const [loaded, code] = await Promise.all([
+    loadStudy({ file, ...options }, shell),
+    codeHash(findCode(shell), shell.extensions),
+  ]);
   const texts = loaded.sources.map(({ text }) => text);
   const out = options.out ?? defaultFolder(file);
   const folder = new OutputFolder(out, options, shell);

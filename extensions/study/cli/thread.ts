@@ -8,6 +8,7 @@ import { orNull } from '../../../loader/process/errors.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { keepProgramError, listHostedCode } from '../../../sim/contract/hosting.ts';
 import type { Code } from '../../../sim/report/code.ts';
+import * as extensions from '../../library.ts';
 import { abortedResult, executeTask, MAX_CACHED_SCENARIOS, PlanCache, type RunResult, type RunTask } from '../run.ts';
 
 export interface WorkerData {
@@ -26,11 +27,11 @@ export interface StudyJob {
 
 const { code, hash, unstarted } = workerData as WorkerData;
 const isReplacement = Atomics.sub(unstarted, 0, 1) <= 0;
-const all = await addOwnSystems(systems, code);
+const all = await addOwnSystems(systems, code, extensions);
 // Hosted code is read on first use, but its files may change while a worker waits for runs.
 for (const system of all.values()) for (const [, hosted] of listHostedCode(system)) orNull(() => hosted.identity);
 // A thread that replaces a crashed one reads the files again, perhaps days later.
-const hasOtherCode = isReplacement && (await codeHash(code)) !== hash;
+const hasOtherCode = isReplacement && (await codeHash(code, extensions)) !== hash;
 /** By the text of the scenario, and the overrides of its version. */
 const caches = new Map<string, PlanCache>();
 
@@ -47,5 +48,5 @@ export default async function run({ text, task }: StudyJob): Promise<RunResult> 
 /** The user's module loads by the rules of the scenario's version, as in a single run. */
 async function loadSystems(text: string, overrides: readonly string[]) {
   const pinned = await codeAtVersion(code, await readVersion(text, 'scenario', overrides));
-  return pinned?.isLegacy ? addOwnSystems(systems, pinned) : all;
+  return pinned?.isLegacy ? addOwnSystems(systems, pinned, extensions) : all;
 }

@@ -42,7 +42,7 @@ export async function verifyStudy(file: string, sample: number, shell: Shell): P
   if (!existsSync(resolveUserPath(join(folder, JOURNAL), shell.env)))
     throw new InputError(`${folder}: there is no ${JOURNAL}\n  hint: ${nextCommand(shell, 'study', file)} makes one`);
   const texts = readScenarios(folder, shell.env);
-  const code = await codeHash(findCode(shell));
+  const code = await codeHash(findCode(shell), shell.extensions);
   const { runs, strangers } = readRuns(folder, texts, code, shell.env);
   const chosen = chooseRuns(runs, sample);
   const tasks = chosen.map((run) => toPinnedTask(run, texts[run.scenario]));

@@ -4,7 +4,7 @@
  */
 import { posix } from 'node:path';
 import { Marked, type Token, type Tokens } from 'marked';
-import { escapeHtml } from '../page/html.ts';
+import { escapeHtml } from '../../../sim/base/escape.ts';
 import { slugify } from './docs.ts';
 
 export const INDEX_PAGE = 'docs/README';

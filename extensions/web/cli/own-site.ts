@@ -8,12 +8,12 @@ import { InputError } from '../../../loader/process/errors.ts';
 import { PROJECT } from '../../../loader/process/installation.ts';
 import { commandName, resolveUserPath } from '../../../loader/process/user.ts';
 import { systems as builtIn } from '../../../protocols/registry.ts';
-import { escapeLine, shellQuote } from '../../../sim/base/escape.ts';
+import { escapeHtml, escapeLine, shellQuote } from '../../../sim/base/escape.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { type AssignedScenario, createAssignments } from '../../grading/assignments.ts';
 import { withArchive } from '../../grading/cli/assignments.ts';
 import type { OwnContents } from '../browser/site/contents.ts';
-import { escapeHtml, jsonScriptTag } from '../page/html.ts';
+import { jsonScriptTag } from '../page/html.ts';
 import type { SiteRun } from './contents.ts';
 import { docPages } from './docs.ts';
 import { ownFolder } from './own-folder.ts';
@@ -41,7 +41,7 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
   if (own !== null && own.kind !== 'gallery')
     shell.err.write(`${escapeLine(`${named}: loading the systems in ${own.name}`)}\n`);
   const context: SiteContext = { folder, env, warn: shell.warn, errors: [] };
-  const runs = ownRuns(context, await addOwnSystems(builtIn, own));
+  const runs = ownRuns(context, await addOwnSystems(builtIn, own, shell.extensions));
   const { pages, files, reached } = followLinks(start, context, (name) => runs.has(name));
   const name = basename(resolveUserPath(named, env));
   const home = pages.get(start ?? '') ?? { title: name, html: `<h1>${escapeHtml(name)}</h1>` };

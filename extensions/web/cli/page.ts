@@ -1,6 +1,5 @@
 /** `page`: writes a run and the simulator as one HTML file. */
 
-import type { PageOptions } from '../../../cli/commands/tools.ts';
 import { Outputs } from '../../../cli/files/outputs.ts';
 import { warnOfUnusedParts } from '../../../cli/replay/unused-parts.ts';
 import { EXIT, type ExitCode } from '../../../cli/shell/exit-code.ts';
@@ -10,6 +9,7 @@ import { listChanges, loadSource } from '../../../loader/load.ts';
 import { isRecording } from '../../../loader/read-recording.ts';
 import { loadPlayableRecording } from '../../../loader/recording.ts';
 import { isLecture } from '../../../sim/recording/lecture.ts';
+import type { PageOptions } from './command.ts';
 import { writePage } from './write.ts';
 
 export async function page(name: string, options: PageOptions, shell: Shell): Promise<ExitCode> {

@@ -4,7 +4,6 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
 import { parseInteger } from '../../../cli/commands/options.ts';
-import type { WebOptions } from '../../../cli/commands/tools.ts';
 import { EXIT, type ExitCode } from '../../../cli/shell/exit-code.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { findCode } from '../../../loader/code.ts';
@@ -12,9 +11,13 @@ import { describeError, InputError, tryOrExplain } from '../../../loader/process
 import { resolveUserPath } from '../../../loader/process/user.ts';
 import { escapeLine, escapeText } from '../../../sim/base/escape.ts';
 import { counted } from '../../../sim/base/format.ts';
+import { DEFAULT_PORT, type WebOptions } from './command.ts';
 import { type OwnSite, ownSite } from './own-site.ts';
 import { serve } from './serve.ts';
 import { type Files, siteFiles } from './site.ts';
+
+/** For the menu. */
+export const serveShippedSite = (shell: Shell) => web(undefined, { port: DEFAULT_PORT }, shell);
 
 /** @param source the user's own folder. */
 export async function web(source: string | undefined, options: WebOptions, shell: Shell): Promise<ExitCode> {

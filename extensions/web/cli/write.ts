@@ -1,5 +1,5 @@
 import { parse } from 'node:path';
-import type { OutputTarget } from '../../../cli/files/outputs.ts';
+import type { OutputTarget } from '../../../cli/files/target.ts';
 import { writeNew, writeTo } from '../../../cli/files/write.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { listOutsideFiles } from '../../../loader/data-files.ts';

@@ -7,6 +7,7 @@
 import { createHash } from 'node:crypto';
 import packageJson from '../../../package.json' with { type: 'json' };
 import type { RunData } from '../../../player/run-data.ts';
+import { escapeHtml } from '../../../sim/base/escape.ts';
 import { FORMATS } from '../../../sim/base/formats.ts';
 import { pruneTranslations } from '../translations/prune-translations.ts';
 import type { Bundle } from './bundle.ts';
@@ -86,8 +87,6 @@ ${body}
 export function cspHash(text: string): string {
   return `sha256-${createHash('sha256').update(text).digest('base64')}`;
 }
-
-export const escapeHtml = (text: string) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
 
 /**
  * Escapes what would end a `<script>` element. In strings, also those of JSON, `\u003c` is a `<`.

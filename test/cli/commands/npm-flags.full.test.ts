@@ -22,7 +22,7 @@ function addLines(command, names: readonly string[]): void {
   for (const each of command.commands) addLines(each, [...names, each.name()]);
 }
 addLines(
-  createProgram(processShell(), () => {}),
+  createProgram(processShell({}), () => {}),
   [],
 );
 

@@ -2,7 +2,7 @@ import fs, { closeSync, openSync, readdirSync, readFileSync, realpathSync, statS
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { LineFile } from '../../../cli/files/line-file.ts';
-import { resolveTarget } from '../../../cli/files/outputs.ts';
+import { resolveTarget } from '../../../cli/files/target.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { failing, messageOf, replace, writeFiles } from '../../support/cli/outside.ts';
 import { needs } from '../../support/needs.ts';

@@ -2,7 +2,8 @@ import fs, { mkdirSync, readdirSync, readFileSync, realpathSync, symlinkSync } f
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { incompleteLines } from '../../../cli/files/incomplete.ts';
-import { Outputs, parseDescriptor, resolveTarget, warnOfUnwritableFolder } from '../../../cli/files/outputs.ts';
+import { Outputs, warnOfUnwritableFolder } from '../../../cli/files/outputs.ts';
+import { parseDescriptor, resolveTarget } from '../../../cli/files/target.ts';
 import { writeTo } from '../../../cli/files/write.ts';
 import { inShell, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { messageOf, withShell, writeFiles } from '../../support/cli/outside.ts';

@@ -1,8 +1,8 @@
 import fs, { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { resolveTarget } from '../../../cli/files/outputs.ts';
 import { RecordingFile, replaceRecording } from '../../../cli/files/recording-file.ts';
+import { resolveTarget } from '../../../cli/files/target.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { Recorder } from '../../../sim/recording/recorder.ts';

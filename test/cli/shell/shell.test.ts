@@ -17,7 +17,7 @@ describe('the shell of a process', () => {
   ])('has a terminal if input (%s) and output (%s) are one', (input, output) => {
     const [stdin, stdout] = [stream({ isTTY: input }), stream({ isTTY: output, columns: 132 })];
     setStreams({ stdin, stdout, stderr: stream() });
-    const { terminal, out, err } = processShell();
+    const { terminal, out, err } = processShell({});
     expect(Object.is(terminal?.stdout, stdout)).toBe(input && output);
     expect(out.isTerminal).toEqual(output);
     expect(out.columns).toBe(132);
@@ -34,7 +34,7 @@ describe('the shell of a process', () => {
     const streams = { stdin: stream(), stdout: stream(), stderr: stream() };
     setStreams(streams);
     const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never);
-    processShell();
+    processShell({});
     streams[name].emit('error', { code });
     expect(streams.stderr.read()).toEqual(said);
     expect(exit.mock.calls).toEqual(exits);
@@ -44,7 +44,7 @@ describe('the shell of a process', () => {
     setStreams({ stdin: stream(), stdout: stream(), stderr: stream() });
     const other = vi.fn();
     setImmediate(other);
-    await processShell().turn();
+    await processShell({}).turn();
     expect(other).toHaveBeenCalled();
   });
 
@@ -54,7 +54,7 @@ describe('the shell of a process', () => {
     setStreams({ stdin: stream(), stdout: stream(), stderr: stream() });
     const counts = () => ['SIGINT', 'SIGTERM'].map((name) => process.listenerCount(name));
     const before = counts();
-    processShell().onSignal(() => {});
+    processShell({}).onSignal(() => {});
     process.listeners('SIGTERM').at(-1)?.('SIGTERM');
     vi.advanceTimersByTime(999);
     expect(counts()).toEqual(before.map((count) => count + 1));
@@ -67,7 +67,7 @@ test('a process listens to the first signal, and then for a second to no other',
   const listeners = () => process.listeners('SIGINT') as ((signal: string) => void)[];
   const before = listeners();
   const received: string[] = [];
-  const stop = processShell().onSignal((signal) => received.push(signal));
+  const stop = processShell({}).onSignal((signal) => received.push(signal));
   const [listener] = listeners().filter((each) => !before.includes(each));
   listener('SIGINT');
   listener('SIGTERM');
@@ -76,6 +76,6 @@ test('a process listens to the first signal, and then for a second to no other',
   expect(listeners().includes(listener)).toBe(true);
   process.off('SIGINT', listener);
   process.off('SIGTERM', listener);
-  processShell().onSignal(() => {})();
+  processShell({}).onSignal(() => {})();
   expect(listeners()).toEqual(before);
 });

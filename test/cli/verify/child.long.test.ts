@@ -2,7 +2,7 @@ import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { MODULE_OPTIONS, VERIFY_CHILD } from '../../../cli/shell/modules.ts';
+import { MODULE_OPTIONS, resolveEntry } from '../../../cli/shell/modules.ts';
 import { moduleCode, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 
@@ -15,10 +15,14 @@ writeFiles(folder, {
 });
 
 test('a fresh process answers what it cannot run, and ends with its parent', async () => {
-  const child = fork(VERIFY_CHILD, [JSON.stringify(moduleCode(join(folder, 'waits.mjs')))], {
-    execArgv: [...MODULE_OPTIONS],
-    serialization: 'advanced',
-  });
+  const child = fork(
+    resolveEntry('../../../cli/verify/child.ts', import.meta.url),
+    [JSON.stringify(moduleCode(join(folder, 'waits.mjs')))],
+    {
+      execArgv: [...MODULE_OPTIONS],
+      serialization: 'advanced',
+    },
+  );
   onTestFinished(() => void child.kill());
   await once(child, 'message');
   const answerTo = async (text: string | null) => {

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { MAX_RECORDING_BYTES } from '../../../extensions/grading/homework/files.ts';
 import { LogAppender } from '../../../sim/recording/appended-log.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { RecordingTooLarge } from '../../../sim/recording/recording.ts';
+import { MAX_RECORDING_BYTES } from '../../../sim/recording/size.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
 import { fc, test as property } from '../../support/property.ts';
 

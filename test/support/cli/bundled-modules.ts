@@ -6,17 +6,11 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import * as sources from '../../../cli/shell/modules';
 import { root } from '../repository.ts';
 
 // Any command makes a new bundle if a source file has changed.
 execFileSync(process.execPath, ['scripts/sim.mjs', '--version'], { cwd: root });
 const { name } = JSON.parse(readFileSync(join(root, 'dist/newest.json'), 'utf8'));
-const findInBundle = (source: string) => join(root, 'dist', name, `${basename(source, '.ts')}.js`);
 
-export const HUNT_WORKER = findInBundle(sources.HUNT_WORKER);
-export const STUDY_WORKER = findInBundle(sources.STUDY_WORKER);
-export const VERIFY_CHILD = findInBundle(sources.VERIFY_CHILD);
-export const LIVE_PARTICIPANT = findInBundle(sources.LIVE_PARTICIPANT);
-export const GRADING_CHILD = findInBundle(sources.GRADING_CHILD);
+export const resolveEntry = (source: string) => join(root, 'dist', name, `${basename(source, '.ts')}.js`);
 export const MODULE_OPTIONS = ['--enable-source-maps'];

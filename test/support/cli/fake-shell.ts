@@ -42,6 +42,8 @@ export interface Setting {
   readonly systems?: ReadonlyMap<string, System>;
   /** The module of the same systems, for threads and processes. */
   readonly ownSystems?: string | undefined;
+  /** Default: none. */
+  readonly extensions?: Shell['extensions'];
   /** By how much the clock advances each time it is read. */
   readonly tickMs?: number;
 }
@@ -74,6 +76,7 @@ export async function inShell(command: (shell: Shell) => Promise<number>, settin
     for (const handler of handlers) handler(signal);
   };
   const shell: Shell = {
+    extensions: setting.extensions ?? {},
     out: sink(out),
     err: sink(err),
     env: { npm_lifecycle_event: 'sim', INIT_CWD: FOLDER, ...setting.env },

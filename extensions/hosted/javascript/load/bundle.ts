@@ -7,10 +7,12 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, extname, join, relative } from 'node:path';
 import { isInPackage, type Resolver } from '../../../../loader/typescript/node-resolution.ts';
+import type { ParseError } from '../../../../loader/typescript/parse.ts';
+import { hintAtSyntax } from '../../../../loader/typescript/strip-types.ts';
 import { ProgramError } from '../../program.ts';
 import type { BundledFile } from '../boundary.ts';
 import { compileWithCache } from './cache.ts';
-import { type Compiled, hintAtSyntax, type ParseError, wrapStatement } from './compile.ts';
+import { type Compiled, wrapStatement } from './compile.ts';
 
 export interface Bundle {
   /** The main file is the first. */

@@ -6,6 +6,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { isBundled } from '../prelude.ts';
 import { type Compiled, compile, type SourceFile } from './compile.ts';
 
 /** A shorter text is compiled about as fast as its entry is read. */
@@ -31,10 +32,11 @@ export function compileWithCache(file: SourceFile): Compiled {
 
 const findFolder = () => join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'peerscope', 'javascript');
 
-/** The compiler is in the folder of this file, as sources or in Peerscope's bundle. */
+/** The compiler is in the folder of this file, as sources or in Peerscope's bundle. Two of the sources are in the loader. */
 function readCompilerVersion(): string {
   const folder = new URL('.', import.meta.url);
   const files = readdirSync(folder).filter((name) => /\.[jt]s$/.test(name));
+  if (!isBundled) files.push(...['strip-types', 'parse'].map((name) => `../../../../loader/typescript/${name}.ts`));
   return [folder, ...files.map((name) => statSync(new URL(name, folder)).ctimeMs)].join();
 }
 

@@ -1,8 +1,9 @@
 /**
- * Makes one file a function. `typescript.ts` removes types, `es-module.ts` removes `import` and `export`,
+ * Makes one file a function. `strip-types.ts` removes types, `es-module.ts` removes `import` and `export`,
  * and `instrument.ts` does the rest. Each line stays where it is, so stacks need no source map.
  */
 import { Parser, type Program } from 'acorn';
+import { type ParseError, parseAs, TypeScriptOutputParser } from '../../../../loader/typescript/parse.ts';
 import { removeTypes, TYPESCRIPT } from '../../../../loader/typescript/strip-types.ts';
 import type { BundledFile } from '../boundary.ts';
 import { Edits } from './edits.ts';
@@ -23,16 +24,7 @@ export interface Compiled extends Pick<BundledFile, 'code' | 'syntax'> {
   readonly dependencies: readonly Dependency[];
 }
 
-/** The column starts at 1. */
-export type ParseError = SyntaxError & { readonly pos: number; readonly loc: { line: number; column: number } };
-
 const COMMON_JS_NAMES = new Set(['require', 'module', 'exports']);
-
-/** Without its types, a valid file may export an enum twice, or a name that it no longer declares. */
-class TypeScriptOutputParser extends Parser {
-  checkExport(): void {}
-  checkLocalExport(): void {}
-}
 
 /** CommonJS without imports and loops. */
 export function wrapStatement(statement: string): Compiled {
@@ -57,12 +49,6 @@ export function compile({ text, extension, isInModulePackage }: SourceFile): Com
   return { ...wrapStatement(`${isTyped ? "'use strict';" : ''}${edits.apply()}\n`), dependencies };
 }
 
-/** A further line for a syntax error in this line of the text, if it has valid TypeScript that no loader compiles. */
-export function hintAtSyntax(text: string, line: number): string {
-  const isUnsupported = /(?:^|[\s({,])(?:@\w|accessor\s+[#\w])/.test(text.split('\n')[line - 1] ?? '');
-  return isUnsupported ? '\n  hint: decorators and "accessor" are not supported; compile this code with tsc first' : '';
-}
-
 /** Unlike in Node, a file that uses `require` or `module` is CommonJS in every package. */
 function detectAndParse(source: string, prefersModule: boolean): Program | ParseError {
   const script = parseAs('script', source);
@@ -72,14 +58,4 @@ function detectAndParse(source: string, prefersModule: boolean): Program | Parse
   if (!(module instanceof Error)) return module;
   // The parser that got further has found the real error.
   return script instanceof Error && script.pos < module.pos ? module : script;
-}
-
-function parseAs(sourceType: 'script' | 'module', source: string, parser = Parser): Program | ParseError {
-  try {
-    return parser.parse(source, { ecmaVersion: 'latest', sourceType, allowReturnOutsideFunction: true });
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    (error as ParseError).loc.column++;
-    return error as ParseError;
-  }
 }

@@ -8,7 +8,7 @@
  */
 import type { AnyNode, Function as FunctionNode, Program, Statement } from 'acorn';
 import { ancestor } from 'acorn-walk';
-import type { ImportKind } from '../boundary.ts';
+import type { ImportKind } from '../../../../loader/typescript/manifest.ts';
 import type { Edits } from './edits.ts';
 
 export interface Instrumented {

@@ -6,10 +6,10 @@ import { realpathSync } from 'node:fs';
 import { createRequire, isBuiltin } from 'node:module';
 import { isAbsolute } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { ImportKind } from '../../../../loader/typescript/manifest.ts';
 import { isInModulePackage, mapSpecifier } from '../../../../loader/typescript/manifest.ts';
 import { isInPackage, type Resolver } from '../../../../loader/typescript/node-resolution.ts';
 import { resolveAsFile } from '../../../../loader/typescript/paths.ts';
-import type { ImportKind } from '../boundary.ts';
 
 export const LEGACY_RESOLVER: Resolver = {
   resolveFile,

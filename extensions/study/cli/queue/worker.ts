@@ -25,7 +25,10 @@ const MISSING_SCENARIO_WAIT_MS = 2_000;
 
 export async function worker(url: string, options: WorkerOptions, shell: Shell): Promise<ExitCode> {
   const workers = threadCount(options.workers);
-  const [server, code] = await Promise.all([QueueServer.connect(url, shell), codeHash(findCode(shell))]);
+  const [server, code] = await Promise.all([
+    QueueServer.connect(url, shell),
+    codeHash(findCode(shell), shell.extensions),
+  ]);
   const other = await findOtherVersion(code, server);
   if (other !== null)
     throw new InputError(

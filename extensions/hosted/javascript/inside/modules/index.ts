@@ -2,7 +2,7 @@
  * `require` and `import` for the files of the bundle. CommonJS runs when it is required. ES modules
  * are first linked (`bindings.ts`), and then evaluated (`evaluate.ts`).
  */
-import type { ImportKind } from '../../boundary.ts';
+import type { ImportKind } from '../../../../../loader/typescript/manifest.ts';
 import { registerRequire, requireBuiltin } from '../node/index.ts';
 import { FOLDER, outside, real } from '../outside.ts';
 import { noteRefusal } from '../refusals.ts';

@@ -1,13 +1,13 @@
 /** Chooses the runtime for the program that `--bin` names. */
 
 import { readFileSync, statSync } from 'node:fs';
-import { BIN_HINT } from '../../../loader/code.ts';
-import { tryOrExplain } from '../../../loader/process/errors.ts';
-import type { System } from '../../../sim/index.ts';
-import type { Code } from '../../../sim/report/code.ts';
-import { missingProgram, type Program } from '../../hosted/program.ts';
-import { isInterpretedBy } from '../../hosted/shebang.ts';
-import { maelstromSystems } from '../systems.ts';
+import { BIN_HINT } from '../../loader/code.ts';
+import { tryOrExplain } from '../../loader/process/errors.ts';
+import type { System } from '../../sim/index.ts';
+import type { Code } from '../../sim/report/code.ts';
+import { missingProgram, type Program } from '../hosted/program.ts';
+import { isInterpretedBy } from '../hosted/shebang.ts';
+import { maelstromSystems } from './systems.ts';
 
 const NEEDS_REAL_TIME = `this program cannot run in virtual time.
   "maelstrom test" runs it in real time, and saves a recording. Other commands need source code:
@@ -35,7 +35,7 @@ export async function detectLanguage({ name, path }: Code): Promise<'javascript'
   if (tryOrExplain(`--bin ${name}`, () => statSync(path)).isDirectory() || path.endsWith('.go')) return 'go';
   if (/\.[cm]?[jt]s$/.test(path)) return needsOtherRuntime(path) ? null : 'javascript';
   if (isInterpretedBy(path, /^node(js)?$/)) return 'javascript';
-  const { isPythonProgram } = await import('../../hosted/python/index.ts');
+  const { isPythonProgram } = await import('../hosted/python/index.ts');
   return isPythonProgram(path) ? 'python' : null;
 }
 
@@ -50,11 +50,11 @@ async function loadInRuntime(code: Code): Promise<Program> {
   if (path === '') return missingProgram(name, BIN_HINT);
   switch (await detectLanguage(code)) {
     case 'javascript':
-      return (await import('../../hosted/javascript/index.ts')).loadScript(path, args);
+      return (await import('../hosted/javascript/index.ts')).loadScript(path, args);
     case 'python':
-      return (await import('../../hosted/python/index.ts')).loadPythonProgram(path, args);
+      return (await import('../hosted/python/index.ts')).loadPythonProgram(path, args);
     case 'go':
-      return (await import('../../hosted/go/index.ts')).loadGoProgram(path, args);
+      return (await import('../hosted/go/index.ts')).loadGoProgram(path, args);
     case null:
       // A recording of the program still plays.
       return missingProgram(name, `--bin ${name}: ${NEEDS_REAL_TIME}`);

@@ -1,0 +1,46 @@
+/** Which file the path of an output means, and what is there now. */
+import { lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { orNull } from '../../loader/process/errors.ts';
+import { type Env, resolveUserPath } from '../../loader/process/user.ts';
+
+export interface OutputTarget {
+  /** As the user wrote it. */
+  readonly path: string;
+  /** The file after following links. */
+  readonly file: string;
+  /** What is there now. `other` cannot be replaced by a file: a device, a pipe, a folder. */
+  readonly holds: 'nothing' | 'file' | 'other';
+}
+
+export function resolveTarget(path: string, env: Env): OutputTarget {
+  const named = resolveUserPath(path, env);
+  // Also when the shell has redirected them to a file.
+  if (parseDescriptor(named) !== null) return { path, file: named, holds: 'other' };
+  const stats = statOrNull(named);
+  return { path, file: resolveLinks(named), holds: stats === null ? 'nothing' : stats.isFile() ? 'file' : 'other' };
+}
+
+/** The number in `/dev/fd/3`; null for other paths. */
+export function parseDescriptor(file: string): number | null {
+  const [, name, number] = /^\/dev\/(stdout|stderr|fd\/(\d+))$/.exec(file) ?? [];
+  if (name === undefined) return null;
+  return name === 'stdout' ? 1 : name === 'stderr' ? 2 : Number(number);
+}
+
+/** Follows links, also for a file that does not exist yet. */
+function resolveLinks(path: string): string {
+  try {
+    return realpathSync(path);
+  } catch (error) {
+    const folder = dirname(path);
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT' || folder === path) return path;
+    const target = join(resolveLinks(folder), basename(path));
+    const isLink = lstatSync(target, { throwIfNoEntry: false })?.isSymbolicLink() === true;
+    return isLink ? resolveLinks(resolve(dirname(target), readlinkSync(target))) : target;
+  }
+}
+
+export function statOrNull(path: string) {
+  return orNull(() => statSync(path, { bigint: true }));
+}
