@@ -38,7 +38,7 @@ export function blockAt(place: number, blocks: readonly Block[]): number {
   return blocks.findLastIndex(({ start, end }) => start <= place && place < end);
 }
 
-/** In a browser, a probe writes its number to the console, once. `test/support/ui/browser.ts` passes it on. */
+/** In a browser, a probe writes its number to the console, once. `test/extensions/support/browser.ts` passes it on. */
 const IN_BROWSER = `
 function $inPage(block) {
   if (globalThis.$reached !== undefined) return globalThis.$reached(block);

@@ -7,7 +7,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { serve } from '../../extensions/web/cli/serve.ts';
 import { executablePath } from '../../scripts/browser.ts';
-import { closeTabs, LOCAL, newTab, sharedBrowser, site } from '../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site } from '../extensions/support/browser.ts';
 import { parseCsv, RELEASES } from './support.ts';
 
 const at = (file: string) => join(RELEASES, '0.4.0', file);

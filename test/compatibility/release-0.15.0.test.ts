@@ -5,7 +5,8 @@ import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { decodeRun } from '../../extensions/web/browser/link.ts';
 import { systems } from '../../protocols/registry.ts';
-import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { sim } from '../extensions/support/shell.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { runJson } from './stored-runs.ts';
 import { copyOfRelease, FIVE_SYSTEMS, runIn } from './support.ts';
 

@@ -3,9 +3,9 @@ import { appendFileSync, cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { startNetwork } from '../extensions/live/cli/running-network.ts';
+import { hasPython } from '../extensions/support/languages.ts';
 import { simProcess } from '../support/cli/as-process.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
-import { hasPython } from '../support/languages.ts';
 import { missingKeys } from './compare.ts';
 import { copyOfRelease, serveSavedData } from './support.ts';
 

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
+import { hasPython } from '../extensions/support/languages.ts';
 import { simProcess } from '../support/cli/as-process.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
-import { hasPython } from '../support/languages.ts';
 import { missingKeys } from './compare.ts';
 import { copyOfRelease, RELEASES, serveSavedData } from './support.ts';
 

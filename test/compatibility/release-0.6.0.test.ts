@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { systems } from '../../protocols/registry.ts';
-import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { sim } from '../extensions/support/shell.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { missingKeys } from './compare.ts';
 import { copyOfRelease, parseCsv } from './support.ts';
 

@@ -5,7 +5,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { serve } from '../../extensions/web/cli/serve.ts';
 import { executablePath } from '../../scripts/browser.ts';
-import { closeTabs, LOCAL, newTab, sharedBrowser, site, type Tab } from '../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site, type Tab } from '../extensions/support/browser.ts';
 import { textOf } from './support.ts';
 
 let server: Server;

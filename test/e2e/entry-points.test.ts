@@ -9,9 +9,10 @@ import { systems } from '../../protocols/registry.ts';
 import { supernode } from '../../protocols/supernode/index.ts';
 import { executablePath } from '../../scripts/browser.ts';
 import type { Report } from '../../sim/report/report.ts';
-import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
+import { closeTabs, newTab, open, sharedBrowser } from '../extensions/support/browser.ts';
+import { sim } from '../extensions/support/shell.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { isLong } from '../support/long.ts';
-import { closeTabs, newTab, open, sharedBrowser } from '../support/ui/browser.ts';
 
 const folder = temporaryFolder();
 const env = { INIT_CWD: folder };

@@ -5,7 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { command } from '../support/cli/commands.ts';
+import { command } from '../extensions/support/shell.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { eachNth, isFull } from '../support/long.ts';
 

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { hasPython } from '../extensions/support/languages.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { writeFiles } from '../support/cli/outside.ts';
-import { hasPython } from '../support/languages.ts';
 import { root } from '../support/repository.ts';
 import { type } from './package/user.ts';
 

@@ -5,8 +5,9 @@ import { expect, test } from 'vitest';
 import { createProgram } from '../../cli/program.ts';
 import { systems } from '../../protocols/registry.ts';
 import { commandsIn } from '../compatibility/commands.ts';
-import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
-import { withShell, writeFiles } from '../support/cli/outside.ts';
+import { sim, withShell } from '../extensions/support/shell.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { writeFiles } from '../support/cli/outside.ts';
 import { isFull } from '../support/long.ts';
 
 const root = temporaryFolder();

@@ -3,10 +3,10 @@ import { existsSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { recordingText } from '../../sim/recording/write.ts';
+import { plainDraft, recordDraft, submissionText, withScenario } from '../extensions/support/homework.ts';
 import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 import { writeFiles } from '../support/cli/outside.ts';
 import { SCENARIO } from '../support/cli/small-course.ts';
-import { plainDraft, recordDraft, submissionText, withScenario } from '../support/sim/homework.ts';
 
 const root = temporaryFolder();
 const builtIn = recordDraft(plainDraft(SCENARIO));

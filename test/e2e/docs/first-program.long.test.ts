@@ -3,9 +3,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { stopProcesses } from '../../../extensions/hosted/processes.ts';
-import { command, ROOT } from '../../support/cli/commands.ts';
+import { hasPython } from '../../extensions/support/languages.ts';
+import { command } from '../../extensions/support/shell.ts';
+import { ROOT } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { hasPython } from '../../support/languages.ts';
 
 const EXAMPLES = join(ROOT, 'docs/examples/maelstrom');
 const page = readFileSync(join(ROOT, 'docs/tutorials/first-program.md'), 'utf8');

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { command } from '../../support/cli/commands.ts';
+import { command } from '../../extensions/support/shell.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 
 const FILE = 'docs/examples/churn.yaml';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { command } from '../../support/cli/commands.ts';
+import { command } from '../../extensions/support/shell.ts';
 // The tests of the example run here.
 import '../../../docs/examples/kademlia/kademlia.test.ts';
 

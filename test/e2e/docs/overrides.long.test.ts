@@ -1,7 +1,7 @@
 /** Each `--set` and `--vary` of the manual gives a valid scenario. `commands.md` has the examples of `--help`. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { command } from '../../support/cli/commands.ts';
+import { command } from '../../extensions/support/shell.ts';
 
 const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.md'));
 const manual = ['README.md', ...pages.map((page) => `docs/${page}`)]

@@ -6,7 +6,8 @@ import { leaders } from '../../../docs/examples/leaders.ts';
 import { type Context, defineMachine, defineSystem, type ProtocolTypes, SECOND } from '../../../lib/protocol.ts';
 import { simulate } from '../../../lib/test.ts';
 import type { System } from '../../../sim/index.ts';
-import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { sim } from '../../extensions/support/shell.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 
 const folder = temporaryFolder();
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { command } from '../../support/cli/commands.ts';
+import { command } from '../../extensions/support/shell.ts';
 import '../../../docs/examples/ring.test.ts';
 
 const readme = readFileSync('README.md', 'utf8');

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
-import { sim } from '../../support/cli/fake-shell.ts';
+import { sim } from '../../extensions/support/shell.ts';
 
 const page = readFileSync('docs/reference/report.md', 'utf8');
 const [, scenario] = /```yaml\n([\s\S]*?)```/.exec(readFileSync('docs/reference/trace.md', 'utf8')) ?? [];

@@ -7,7 +7,7 @@ import { validateFigures } from '../../../player/lesson/validate-figures.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import { bookmarksOf } from '../../../sim/recording/recording.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
-import { command } from '../../support/cli/commands.ts';
+import { command } from '../../extensions/support/shell.ts';
 import { withFamousSystems } from '../../support/sim/famous.ts';
 
 const GALLERY = 'docs/examples/famous';

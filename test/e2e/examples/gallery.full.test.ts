@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { famousBugs, raftBasics } from '../../../extensions/web/cli/gallery.ts';
 import { FAMOUS, famousModules } from '../../../loader/famous.ts';
-import { command } from '../../support/cli/commands.ts';
+import { command } from '../../extensions/support/shell.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 
 const folder = temporaryFolder();

@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { vi } from 'vitest';
 import { fuzz } from '../../../lib/test.ts';
-import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { sim } from '../../extensions/support/shell.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import * as own from './systems.ts';
 
 export interface Circumstance {

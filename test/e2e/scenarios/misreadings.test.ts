@@ -3,7 +3,8 @@ import { mkdtempSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
-import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { sim } from '../../extensions/support/shell.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 
 const root = temporaryFolder();

@@ -5,7 +5,8 @@ import { csvParse } from 'd3-dsv';
 import { expect, test } from 'vitest';
 import { loadStudy } from '../../../extensions/study/cli/load.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { inShell, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { inShell, sim } from '../../extensions/support/shell.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 
 const shipped = readdirSync('scenarios/studies', { recursive: true, encoding: 'utf8' }).filter((file) =>
   file.endsWith('.yaml'),

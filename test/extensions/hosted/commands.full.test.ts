@@ -7,7 +7,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { executablePath } from '../../../scripts/browser.ts';
 import { type Outcome, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { root } from '../../support/repository.ts';
-import { closeTabs, eventOf, fingerprintOf, newTab, open, sharedBrowser, soon } from '../../support/ui/browser.ts';
+import { closeTabs, eventOf, fingerprintOf, newTab, open, sharedBrowser, soon } from '../support/browser.ts';
 
 const folder = temporaryFolder();
 const at = (name: string) => join(folder, name);

@@ -7,7 +7,7 @@ import { defineSystem, liveProcesses } from '../../../lib/protocol.ts';
 import { runScenario } from '../../../sim/tools/runs/run.ts';
 import { simProcess } from '../../support/cli/as-process.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { hasPython } from '../../support/languages.ts';
+import { hasPython } from '../support/languages.ts';
 import { writeProgram } from './javascript/harness.ts';
 
 const folder = temporaryFolder();

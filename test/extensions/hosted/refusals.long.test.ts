@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readRecording } from '../../../sim/recording/read.ts';
-import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
+import { sim } from '../support/shell.ts';
 
 const folder = temporaryFolder();
 writeFiles(folder, {

@@ -4,7 +4,7 @@ import { loadGoProgram } from '../../../extensions/hosted/go/index.ts';
 import { loadScript } from '../../../extensions/hosted/javascript/index.ts';
 import { stopProcesses } from '../../../extensions/hosted/processes.ts';
 import { loadPythonProgram } from '../../../extensions/hosted/python/index.ts';
-import { hasGo, hasPython, writeProject } from '../../support/languages.ts';
+import { hasGo, hasPython, writeProject } from '../support/languages.ts';
 import { createRun, runTest } from './harness.ts';
 
 afterAll(stopProcesses);

@@ -2,7 +2,7 @@
 import { afterAll, expect, test } from 'vitest';
 import { loadScript } from '../../../extensions/hosted/javascript/index.ts';
 import { stopProcesses } from '../../../extensions/hosted/processes.ts';
-import { writeProject } from '../../support/languages.ts';
+import { writeProject } from '../support/languages.ts';
 import { createRun, ok, runTest, scriptedProgram } from './harness.ts';
 
 afterAll(stopProcesses);

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { compareWithBand, compareWithPublished } from '../../../extensions/study/comparison.ts';
-import { resultsOf } from '../../support/sim/study-results.ts';
+import { resultsOf } from './study-results.ts';
 
 test('a band includes its ends, and a missing figure is outside of it', () => {
   const published = { value: 0, band: [-1, 2] } as const;

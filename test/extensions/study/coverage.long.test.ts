@@ -4,8 +4,8 @@ import { estimateDifference } from '../../../extensions/study/difference.ts';
 import { computeEstimate } from '../../../extensions/study/statistics.ts';
 import { indices, sumOf } from '../../../sim/base/collections.ts';
 import { Stream } from '../../../sim/random/stream.ts';
-import { never, ofShares, ofValues } from '../../support/sim/observations.ts';
 import { coverageOf, fixed, latency, rare, until } from './coverage.ts';
+import { never, ofShares, ofValues } from './observations.ts';
 
 test.each([rare(20, 2_500), rare(20, 25_000), latency(fixed(10)), latency(until(0.1))])(
   '$name: 93 to 97 % of 1,000 intervals cover the truth',

@@ -4,7 +4,7 @@ import { type Repeat, runsNeeded } from '../../../extensions/study/repeat.ts';
 import { computeEstimate, type RunObservation } from '../../../extensions/study/statistics.ts';
 import { formatNumber } from '../../../sim/base/format.ts';
 import { Stream } from '../../../sim/random/stream.ts';
-import { ofShares, ofValues } from '../../support/sim/observations.ts';
+import { ofShares, ofValues } from './observations.ts';
 
 export interface Kind {
   readonly name: string;

@@ -6,7 +6,7 @@ import { Results } from '../../../extensions/study/results.ts';
 import { executeTask, PlanCache } from '../../../extensions/study/run.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { SECOND, Simulation } from '../../../sim/index.ts';
-import { SCENARIO, studyWith } from '../../support/sim/studies.ts';
+import { SCENARIO, studyWith } from './studies.ts';
 
 const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
 

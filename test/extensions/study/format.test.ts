@@ -8,7 +8,7 @@ import {
   scaleFor,
 } from '../../../extensions/study/format.ts';
 import { computeEstimate, type Estimate } from '../../../extensions/study/statistics.ts';
-import { never, ofValues } from '../../support/sim/observations.ts';
+import { never, ofValues } from './observations.ts';
 
 const estimateWith = (parts: Partial<Estimate>) => ({ unended: 0, p50Interval: null, ...parts }) as Estimate;
 

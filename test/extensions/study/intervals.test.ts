@@ -3,7 +3,7 @@ import { estimateDifference } from '../../../extensions/study/difference.ts';
 import { differenceInterval, shareInterval, studentInterval } from '../../../extensions/study/intervals.ts';
 import { medianInterval } from '../../../extensions/study/median.ts';
 import { computeEstimate, type Estimate } from '../../../extensions/study/statistics.ts';
-import { ofShares, ofValues } from '../../support/sim/observations.ts';
+import { ofShares, ofValues } from './observations.ts';
 
 const SHARE = { isShare: true, isSequential: false };
 const close = (...numbers: readonly number[]) => numbers.map((number) => expect.closeTo(number, 4));

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { z } from 'zod';
 import { studySchema } from '../../../extensions/study/language.ts';
 import { inLine } from '../../support/lines-of.ts';
-import { HEAD, read, studyWith } from '../../support/sim/studies.ts';
+import { HEAD, read, studyWith } from './studies.ts';
 
 const cellNames = (rest: string) => studyWith(rest).cells.map(({ name }) => name);
 

@@ -4,7 +4,7 @@ import type { System } from '../../../sim/index.ts';
 import { availableMeasures, EXPECTATIONS_MET } from '../../../sim/scenario/language/measures.ts';
 import { inLine } from '../../support/lines-of.ts';
 import { SYSTEMS } from '../../support/load-text.ts';
-import { HEAD, read } from '../../support/sim/studies.ts';
+import { HEAD, read } from './studies.ts';
 
 describe('the value of a measure', () => {
   const values = { a: 1, 'a mean': 2, 'b mean': 3, 'b = 1': 0.5, 'b count': 8, 'expectations met': 1 };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { buildPanels } from '../../../extensions/study/panels.ts';
-import { resultsOf } from '../../support/sim/study-results.ts';
+import { resultsOf } from './study-results.ts';
 
 test('the panel of a distribution has its values as one more factor, and the panel of the plot comes first', () => {
   const text = 'repeat: 1\nmeasure: [time-outs, path length = 1, path length = 2]\nplot: { y: path length = 2 }';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { runsNeeded } from '../../../extensions/study/repeat.ts';
 import { computeEstimate, type Estimate } from '../../../extensions/study/statistics.ts';
-import { never, ofValues } from '../../support/sim/observations.ts';
+import { never, ofValues } from './observations.ts';
 
 describe('the number of runs', () => {
   const repeat = { atLeast: 4, atMost: 20, within: 0.1 };

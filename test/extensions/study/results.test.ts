@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import { Results } from '../../../extensions/study/results.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { superpeer } from '../../../protocols/superpeer/index.ts';
-import { studyWith } from '../../support/sim/studies.ts';
-import { resultsOf } from '../../support/sim/study-results.ts';
 import { runStudy, toScenario } from '../../support/sim/tools.ts';
+import { studyWith } from './studies.ts';
+import { resultsOf } from './study-results.ts';
 
 const close = (...numbers: readonly number[]) => numbers.map((number) => expect.closeTo(number, 4));
 

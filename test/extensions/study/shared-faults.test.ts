@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { loadText } from '../../support/load-text.ts';
-import { SCENARIO, studyWith } from '../../support/sim/studies.ts';
+import { SCENARIO, studyWith } from './studies.ts';
 
 const FAULTS = 'faults: [{ at: 1s, crash: n1 }, { at: 2s, crash: n2 }]';
 const CHURN = 'churn: { joins: 1/min }';

@@ -15,7 +15,7 @@ import { executeTask, PlanCache } from '../../../extensions/study/run.ts';
 import type { Estimate } from '../../../extensions/study/statistics.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { inLine } from '../../support/lines-of.ts';
-import { SCENARIO, studyWith } from '../../support/sim/studies.ts';
+import { SCENARIO, studyWith } from './studies.ts';
 
 const STUDY = `\
 set: { duration: 25s, config.idBits: 8 }

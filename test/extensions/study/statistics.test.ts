@@ -4,7 +4,7 @@ import { estimateDifference } from '../../../extensions/study/difference.ts';
 import { intervalText, scaleFor } from '../../../extensions/study/format.ts';
 import { differenceInterval, shareInterval, studentInterval } from '../../../extensions/study/intervals.ts';
 import { computeEstimate, type RunObservation } from '../../../extensions/study/statistics.ts';
-import { never, ofShares, ofValues, waitsOf } from '../../support/sim/observations.ts';
+import { never, ofShares, ofValues, waitsOf } from './observations.ts';
 
 const SHARE = { isShare: true, isSequential: false };
 

@@ -11,8 +11,8 @@ import { formatProblems } from '../../../sim/scenario/load.ts';
 import { treeFromYaml } from '../../../sim/scenario/syntax/yaml.ts';
 import { inLine } from '../../support/lines-of.ts';
 import { loadText, SYSTEMS } from '../../support/load-text.ts';
-import { read } from '../../support/sim/studies.ts';
 import { testTranscripts } from '../../support/transcripts.ts';
+import { read } from './studies.ts';
 
 testTranscripts('test/extensions/study/testdata/files', () => (question) => {
   const study = read(`{ study: Why?, scenario: ring.yaml, ${question} }`);

@@ -4,8 +4,8 @@ import { buildPanels } from '../../../extensions/study/panels.ts';
 import { listWarnings } from '../../../extensions/study/warnings.ts';
 import { chord } from '../../../protocols/chord/index.ts';
 import { gossip } from '../../../protocols/gossip/index.ts';
-import { resultsOf } from '../../support/sim/study-results.ts';
 import { runStudy, toScenario } from '../../support/sim/tools.ts';
+import { resultsOf } from './study-results.ts';
 
 const RING = toScenario(chord, 'nodes: 5, duration: 15s, workload: { lookup: { rate: 3/s, until: 10s } }');
 const STORE = toScenario(chord, 'nodes: 4, duration: 10s, workload: { upload: { every: 1s, count: 8 } }');

@@ -5,9 +5,9 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { chord } from '../../../lib/systems.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { executablePath } from '../../../scripts/browser.ts';
+import { closeTabs, eventOf, newTab, open, sharedBrowser, soon } from '../../extensions/support/browser.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { runFuzz } from '../../support/fuzz.ts';
-import { closeTabs, eventOf, newTab, open, sharedBrowser, soon } from '../../support/ui/browser.ts';
 
 const folder = temporaryFolder();
 const html = join(folder, '__failures__/test.html');

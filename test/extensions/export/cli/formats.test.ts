@@ -5,8 +5,9 @@ import { runInThisContext } from 'node:vm';
 import { beforeAll, expect, test } from 'vitest';
 import { z } from 'zod';
 import { systems } from '../../../../protocols/registry.ts';
-import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { root } from '../../../support/repository.ts';
+import { sim } from '../../support/shell.ts';
 
 /** Mermaid could take parts of it for a comment, HTML, or the end of a line. */
 const NEWS = 'a;b #1 <i>%%{x}: end';

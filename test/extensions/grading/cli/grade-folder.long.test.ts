@@ -3,8 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { FAMOUS } from '../../../../loader/famous.ts';
 import { recordingText } from '../../../../sim/recording/write.ts';
-import { compareTranscript } from '../../../cli/transcript.ts';
-import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { claim, LESSON_DRAFTS, SCENARIO } from '../../../support/cli/small-course.ts';
 import {
@@ -15,7 +14,8 @@ import {
   withScenario,
   workText,
   zipOf,
-} from '../../../support/sim/homework.ts';
+} from '../../support/homework.ts';
+import { compareTranscript, sim } from '../../support/shell.ts';
 
 const folder = temporaryFolder();
 const env = { INIT_CWD: folder };

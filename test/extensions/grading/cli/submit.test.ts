@@ -6,11 +6,11 @@ import { createLesson } from '../../../../player/lesson/lesson.ts';
 import { NO_PROGRESS } from '../../../../sim/recording/lesson/progress.ts';
 import { readRecording } from '../../../../sim/recording/read.ts';
 import { recordingText } from '../../../../sim/recording/write.ts';
-import { compareTranscript } from '../../../cli/transcript.ts';
-import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { withShell, writeFiles } from '../../../support/cli/outside.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { writeFiles } from '../../../support/cli/outside.ts';
 import { CRASH, claim, draft, LESSON_DRAFTS, PLAY, SCENARIO } from '../../../support/cli/small-course.ts';
-import { plainDraft, recordDraft } from '../../../support/sim/homework.ts';
+import { plainDraft, recordDraft } from '../../support/homework.ts';
+import { compareTranscript, sim, withShell } from '../../support/shell.ts';
 
 const folder = temporaryFolder();
 const env = { INIT_CWD: folder, XDG_STATE_HOME: folder };

@@ -4,7 +4,7 @@ import { findRecordings } from '../../../../extensions/grading/homework/unpack.t
 import { decodeTextLossy } from '../../../../sim/files/text.ts';
 import { withDigest } from '../../../../sim/recording/digest.ts';
 import { fc, test } from '../../../support/property.ts';
-import { type Contents, FORMS, htmlWith, inputFiles, linkTo, zipOf } from '../../../support/sim/homework.ts';
+import { type Contents, FORMS, htmlWith, inputFiles, linkTo, zipOf } from '../../support/homework.ts';
 
 const recordingOf = (name: string) => withDigest(`peerscope-recording: 1\nnotes: ${name} </script>\n`);
 const [ANA, BEN] = ['Ana', 'Ben'].map(recordingOf);

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadGoProgram } from '../../../../extensions/hosted/go/index.ts';
 import type { Program } from '../../../../extensions/hosted/program.ts';
-import { drive, hasGo, writeProject } from '../../../support/languages.ts';
+import { drive, hasGo, writeProject } from '../../support/languages.ts';
 
 const COMMANDS = join(import.meta.dirname, 'testdata/commands.go');
 

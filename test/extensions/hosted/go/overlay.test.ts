@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { writeOverlay } from '../../../../extensions/hosted/go/overlay.ts';
 import { findToolchain } from '../../../../extensions/hosted/go/toolchain.ts';
-import { hasGo, writeProject } from '../../../support/languages.ts';
+import { hasGo, writeProject } from '../../support/languages.ts';
 
 const toolchain = hasGo() ? findToolchain('.') : null;
 

@@ -2,8 +2,8 @@ import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findToolchain } from '../../../../extensions/hosted/go/toolchain.ts';
-import { setEnv, writeProject } from '../../../support/languages.ts';
 import { needs } from '../../../support/needs.ts';
+import { setEnv, writeProject } from '../../support/languages.ts';
 
 test('a missing Go is named, with what to install', () => {
   setEnv('PATH', writeProject({}));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runSockets } from '../../../support/real/sockets.ts';
+import { runSockets } from '../../support/sockets.ts';
 
 test('a server that takes each read for one message sees messages joined and split, by the seed', () => {
   const server = "net.createServer((socket) => socket.on('data', (data) => see(String(data)))).listen(80)";

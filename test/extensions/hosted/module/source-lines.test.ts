@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { Simulation } from '../../../../sim/index.ts';
 import { planFromRaw } from '../../../../sim/tools/runs/run.ts';
-import { planSockets } from '../../../support/real/sockets.ts';
 import { explained } from '../../../support/sim/why.ts';
+import { planSockets } from '../../support/sockets.ts';
 import { ledger } from './testdata/ledger-system.ts';
 
 test('why names the lines at which async code sends a request and saves', () => {

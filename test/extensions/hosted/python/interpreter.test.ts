@@ -2,8 +2,8 @@ import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { findInterpreter } from '../../../../extensions/hosted/python/interpreter.ts';
-import { setEnv, writeProject } from '../../../support/languages.ts';
 import { needs } from '../../../support/needs.ts';
+import { setEnv, writeProject } from '../../support/languages.ts';
 
 /** Makes these the only commands. Each says that it is the given version, as a shim would. */
 function install(versions: Readonly<Record<string, string>>): string {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { isPythonProgram, loadPythonProgram } from '../../../../extensions/hosted/python/index.ts';
 import { findInterpreter } from '../../../../extensions/hosted/python/interpreter.ts';
-import { drive, hasPython, setEnv, writeProject } from '../../../support/languages.ts';
+import { drive, hasPython, setEnv, writeProject } from '../../support/languages.ts';
 
 /** Line 1 of each program. */
 const PRELUDE =

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { MODULE_OPTIONS } from '../../../../cli/shell/modules.ts';
 import { eventually } from '../../../support/eventually.ts';
-import { hasPython, writeProject } from '../../../support/languages.ts';
+import { hasPython, writeProject } from '../../support/languages.ts';
 
 /** `posix` has the real process ids, of the node and of the server. */
 const PROGRAM = 'import posix\nprint(posix.getpid(), posix.getppid(), flush=True)\ninput()\nwhile True: pass';

@@ -8,9 +8,10 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
-import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { eventually } from '../../../support/eventually.ts';
+import { sim } from '../../support/shell.ts';
 import { isRunning, listChildren, readSection, startNetwork } from './running-network.ts';
 
 const folder = temporaryFolder();

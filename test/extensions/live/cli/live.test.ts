@@ -2,9 +2,10 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
-import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { closedPort } from '../../../support/closed-port.ts';
+import { sim } from '../../support/shell.ts';
 
 const folder = temporaryFolder();
 const peerscope = (args: readonly string[]) => sim(args, { systems });

@@ -6,9 +6,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
 import { readRecording } from '../../../../sim/recording/read.ts';
-import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { eventually } from '../../../support/eventually.ts';
+import { sim } from '../../support/shell.ts';
 import { isRunning, listChildren, startNetwork } from './running-network.ts';
 
 const folder = temporaryFolder();

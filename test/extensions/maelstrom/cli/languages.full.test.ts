@@ -3,8 +3,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { simProcess } from '../../../support/cli/as-process.ts';
-import { hasGo, hasPython, writeProject } from '../../../support/languages.ts';
 import { root } from '../../../support/repository.ts';
+import { hasGo, hasPython, writeProject } from '../../support/languages.ts';
 import { programPath } from '../harness.ts';
 
 const example = (name: string) => join(root, 'docs/examples/maelstrom', name);

@@ -4,10 +4,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { splitWords } from '../../../../scripts/quoted-outputs.ts';
-import { command } from '../../../support/cli/commands.ts';
 import { eventually } from '../../../support/eventually.ts';
-import { hasGo, hasPython, writeProject } from '../../../support/languages.ts';
 import { root } from '../../../support/repository.ts';
+import { hasGo, hasPython, writeProject } from '../../support/languages.ts';
+import { command } from '../../support/shell.ts';
 import { programPath } from '../harness.ts';
 
 const example = (name: string) => join(root, 'docs/examples/maelstrom', name);

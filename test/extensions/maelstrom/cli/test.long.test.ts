@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { stopProcesses } from '../../../../extensions/hosted/processes.ts';
 import { shellQuote } from '../../../../sim/base/escape.ts';
-import { command } from '../../../support/cli/commands.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { command } from '../../support/shell.ts';
 import { programPath } from '../harness.ts';
 
 const folder = temporaryFolder();

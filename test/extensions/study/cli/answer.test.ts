@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stateAdvice, stateAnswer } from '../../../../extensions/study/cli/answer.ts';
 import { summarize } from '../../../../extensions/study/cli/summary.ts';
-import { type NumbersOf, resultsOf } from '../../../support/sim/study-results.ts';
+import { type NumbersOf, resultsOf } from '../study-results.ts';
 
 function conclude(study: string, numbersOf: NumbersOf) {
   const results = resultsOf(study, numbersOf);

@@ -19,11 +19,12 @@ import { executablePath } from '../../../../scripts/browser.ts';
 import { Simulation } from '../../../../sim/index.ts';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
 import { simProcess } from '../../../support/cli/as-process.ts';
-import { inShell, sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { closedPort } from '../../../support/closed-port.ts';
 import { eventually } from '../../../support/eventually.ts';
 import { isFull } from '../../../support/long.ts';
-import { closeTabs, sharedBrowser } from '../../../support/ui/browser.ts';
+import { closeTabs, sharedBrowser } from '../../support/browser.ts';
+import { inShell, sim } from '../../support/shell.ts';
 
 const folder = temporaryFolder();
 const file = join(folder, 'small.yaml');

@@ -8,9 +8,9 @@ import { resultLines } from '../../../../extensions/study/cli/text.ts';
 import { Results } from '../../../../extensions/study/results.ts';
 import { executeTask, PlanCache } from '../../../../extensions/study/run.ts';
 import { systems } from '../../../../protocols/registry.ts';
-import { inShell } from '../../../support/cli/fake-shell.ts';
-import { SCENARIO, studyWith } from '../../../support/sim/studies.ts';
-import { resultsOf } from '../../../support/sim/study-results.ts';
+import { inShell } from '../../support/shell.ts';
+import { SCENARIO, studyWith } from '../studies.ts';
+import { resultsOf } from '../study-results.ts';
 
 const palette = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {});
 

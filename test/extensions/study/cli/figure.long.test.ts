@@ -14,9 +14,9 @@ import { Results } from '../../../../extensions/study/results.ts';
 import { computeEstimate } from '../../../../extensions/study/statistics.ts';
 import { indices } from '../../../../sim/base/collections.ts';
 import { withColourNames } from '../../../support/cli/colours.ts';
-import { ofValues } from '../../../support/sim/observations.ts';
-import { studyWith } from '../../../support/sim/studies.ts';
-import { resultsOf } from '../../../support/sim/study-results.ts';
+import { ofValues } from '../observations.ts';
+import { studyWith } from '../studies.ts';
+import { resultsOf } from '../study-results.ts';
 
 const terminal = { write: () => {}, isTerminal: true, columns: 80 };
 const [coloured, plain] = [true, false].map((color) => paletteFor(terminal, color, {}));

@@ -8,7 +8,7 @@ import { listPlots, plotFile, plotName } from '../../../../extensions/study/cli/
 import { buildCurves } from '../../../../extensions/study/curves.ts';
 import { buildPanels, type Panel } from '../../../../extensions/study/panels.ts';
 import type { Estimate } from '../../../../extensions/study/statistics.ts';
-import { type Numbers, resultsOf } from '../../../support/sim/study-results.ts';
+import { type Numbers, resultsOf } from '../study-results.ts';
 
 const [USUAL] = buildPanels(
   resultsOf('vary: { nodes: [8] }\nrepeat: 1\nmeasure: time-outs', () => ({ values: { 'time-outs': 1 } })),

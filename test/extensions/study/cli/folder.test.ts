@@ -6,7 +6,8 @@ import { prepareFolder } from '../../../../extensions/study/cli/folder.ts';
 import { loadStudy } from '../../../../extensions/study/cli/load.ts';
 import { systems } from '../../../../protocols/registry.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { withShell, writeFiles } from '../../../support/cli/outside.ts';
+import { writeFiles } from '../../../support/cli/outside.ts';
+import { withShell } from '../../support/shell.ts';
 
 const OLD = join(import.meta.dirname, '../../../compatibility/old/0.4.0/study');
 const root = temporaryFolder();

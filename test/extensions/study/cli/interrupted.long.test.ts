@@ -8,8 +8,9 @@ import { Results } from '../../../../extensions/study/results.ts';
 import { abortedResult, executeTask, PlanCache } from '../../../../extensions/study/run.ts';
 import { decodeRun } from '../../../../extensions/web/browser/link.ts';
 import { systems } from '../../../../protocols/registry.ts';
-import { type Setting, sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { HEAD, SCENARIO, studyWith } from '../../../support/sim/studies.ts';
+import { type Setting, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { sim } from '../../support/shell.ts';
+import { HEAD, SCENARIO, studyWith } from '../studies.ts';
 
 const env = { INIT_CWD: temporaryFolder() };
 const pathOf = (...parts: string[]) => join(env.INIT_CWD, ...parts);

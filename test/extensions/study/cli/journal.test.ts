@@ -11,7 +11,7 @@ import {
 } from '../../../../extensions/study/cli/journal.ts';
 import packageJson from '../../../../package.json' with { type: 'json' };
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { resultsOf } from '../../../support/sim/study-results.ts';
+import { resultsOf } from '../study-results.ts';
 
 const folder = temporaryFolder();
 const at = (name: string) => join(folder, name);

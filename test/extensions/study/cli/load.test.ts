@@ -5,7 +5,8 @@ import type { Shell } from '../../../../cli/shell/shell.ts';
 import { defaultFolder } from '../../../../extensions/study/cli/folder.ts';
 import { loadStudy } from '../../../../extensions/study/cli/load.ts';
 import { systems } from '../../../../protocols/registry.ts';
-import { inShell, type Setting, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { type Setting, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { inShell } from '../../support/shell.ts';
 
 const env = { npm_lifecycle_event: 'sim', INIT_CWD: temporaryFolder() };
 

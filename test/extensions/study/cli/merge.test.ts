@@ -6,8 +6,9 @@ import type { Shell } from '../../../../cli/shell/shell.ts';
 import type { JournalLine } from '../../../../extensions/study/cli/journal.ts';
 import { loadStudy } from '../../../../extensions/study/cli/load.ts';
 import { Results } from '../../../../extensions/study/results.ts';
-import { inShell, type Setting, sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { type Setting, temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { isLong } from '../../../support/long.ts';
+import { inShell, sim } from '../../support/shell.ts';
 
 const env = { npm_lifecycle_event: 'sim', INIT_CWD: temporaryFolder() };
 

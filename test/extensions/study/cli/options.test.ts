@@ -4,8 +4,9 @@ import { loadStudy } from '../../../../extensions/study/cli/load.ts';
 import { describeIgnoredOptions, type StudyOverrides } from '../../../../extensions/study/cli/options.ts';
 import { Results } from '../../../../extensions/study/results.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { withShell, writeFiles } from '../../../support/cli/outside.ts';
+import { writeFiles } from '../../../support/cli/outside.ts';
 import { fc, test } from '../../../support/property.ts';
+import { withShell } from '../../support/shell.ts';
 
 const env = { INIT_CWD: temporaryFolder() };
 writeFiles(env.INIT_CWD, { 'greet.yaml': 'system: greeters\nduration: 9s\nworkload: { greet: { rate: 1/s } }\n' });

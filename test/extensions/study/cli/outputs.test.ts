@@ -15,7 +15,7 @@ import { resultLines } from '../../../../extensions/study/cli/text.ts';
 import packageJson from '../../../../package.json' with { type: 'json' };
 import { csvText } from '../../../../sim/report/csv.ts';
 import { withColourNames } from '../../../support/cli/colours.ts';
-import { type NumbersOf, resultsOf } from '../../../support/sim/study-results.ts';
+import { type NumbersOf, resultsOf } from '../study-results.ts';
 
 const OUTPUTS = join(import.meta.dirname, 'testdata/outputs');
 const terminal = { write: () => {}, isTerminal: true, columns: 80 };

@@ -3,8 +3,8 @@ import { afterAll, expect, test } from 'vitest';
 import { listPlots, plotFile } from '../../../../extensions/study/cli/plot-file.ts';
 import { countFrequencies } from '../../../../extensions/study/frequencies.ts';
 import { executablePath } from '../../../../scripts/browser.ts';
-import { resultsOf } from '../../../support/sim/study-results.ts';
-import { closeTabs, sharedBrowser } from '../../../support/ui/browser.ts';
+import { closeTabs, sharedBrowser } from '../../support/browser.ts';
+import { resultsOf } from '../study-results.ts';
 
 afterAll(closeTabs);
 

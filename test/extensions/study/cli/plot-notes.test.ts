@@ -4,7 +4,7 @@ import { curveRows } from '../../../../extensions/study/cli/tables.ts';
 import { buildCurves } from '../../../../extensions/study/curves.ts';
 import { countFrequencies } from '../../../../extensions/study/frequencies.ts';
 import { buildPanels } from '../../../../extensions/study/panels.ts';
-import { resultsOf } from '../../../support/sim/study-results.ts';
+import { resultsOf } from '../study-results.ts';
 
 const TWO_CELLS = 'vary: { nodes: [8, 9] }\nrepeat: 2\n';
 

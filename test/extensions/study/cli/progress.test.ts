@@ -9,7 +9,7 @@ import { wholeStudy } from '../../../../extensions/study/cli/shard.ts';
 import { buildPanels } from '../../../../extensions/study/panels.ts';
 import { Results } from '../../../../extensions/study/results.ts';
 import { LiveText } from '../../../../tui/live-text.tsx';
-import { studyWith } from '../../../support/sim/studies.ts';
+import { studyWith } from '../studies.ts';
 
 const palette = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {});
 

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { simProcess } from '../../../support/cli/as-process.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
-import { hasPython } from '../../../support/languages.ts';
+import { hasPython } from '../../support/languages.ts';
 
 const folder = temporaryFolder();
 const withRule = (body: string) => `

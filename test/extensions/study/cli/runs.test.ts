@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import type { Shell } from '../../../../cli/shell/shell.ts';
 import { RepeatedRunError, runMissing } from '../../../../extensions/study/cli/runs.ts';
 import type { RunTask } from '../../../../extensions/study/run.ts';
-import { inShell, type Setting, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { type Setting, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { inShell } from '../../support/shell.ts';
 
 const env = { npm_lifecycle_event: 'sim', INIT_CWD: temporaryFolder() };
 

@@ -5,8 +5,9 @@ import { expect, test } from 'vitest';
 import { loadStudy } from '../../../../extensions/study/cli/load.ts';
 import type { Study } from '../../../../extensions/study/study.ts';
 import { systems } from '../../../../protocols/registry.ts';
-import { inShell, sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { isLong } from '../../../support/long.ts';
+import { inShell, sim } from '../../support/shell.ts';
 
 const env = { INIT_CWD: temporaryFolder() };
 const write = (file: string, text: string) => writeFileSync(join(env.INIT_CWD, file), text);

@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { readJournals } from '../../../../extensions/study/cli/journal.ts';
 import { systems } from '../../../../protocols/registry.ts';
-import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { needs } from '../../../support/needs.ts';
+import { sim } from '../../support/shell.ts';
 
 const folder = temporaryFolder();
 const file = join(folder, 'my ring.yaml');

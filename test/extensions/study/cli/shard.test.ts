@@ -3,7 +3,7 @@ import { journalName } from '../../../../extensions/study/cli/journal.ts';
 import { parseShard, selectShare, wholeStudy } from '../../../../extensions/study/cli/shard.ts';
 import { Results } from '../../../../extensions/study/results.ts';
 import type { RunTask } from '../../../../extensions/study/run.ts';
-import { studyWith } from '../../../support/sim/studies.ts';
+import { studyWith } from '../studies.ts';
 
 describe('shards', () => {
   test.each(['0/1', '2/1', '1', '1/2/3', '1/1234567', ''])('"%s" is none', (text) => {

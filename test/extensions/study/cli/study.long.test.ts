@@ -7,9 +7,10 @@ import { codeHash } from '../../../../cli/cores/code-hash.ts';
 import { loadStudy } from '../../../../extensions/study/cli/load.ts';
 import { Results } from '../../../../extensions/study/results.ts';
 import { executeTask, PlanCache } from '../../../../extensions/study/run.ts';
-import { compareTranscript, copiedFolder } from '../../../cli/transcript.ts';
-import { FOLDER, inShell } from '../../../support/cli/fake-shell.ts';
+import { copiedFolder } from '../../../cli/transcript.ts';
+import { FOLDER } from '../../../support/cli/fake-shell.ts';
 import { systems } from '../../../support/systems/greeters.ts';
+import { compareTranscript, inShell } from '../../support/shell.ts';
 
 const STUDY = `study: Do more greeters answer better?
 scenario: greet.yaml

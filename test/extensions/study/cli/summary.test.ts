@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { plotFile } from '../../../../extensions/study/cli/plot-file.ts';
 import { describeListed, listChanges, mergeEntries, summarize } from '../../../../extensions/study/cli/summary.ts';
 import { heading } from '../../../../extensions/study/format.ts';
-import { resultsOf } from '../../../support/sim/study-results.ts';
+import { resultsOf } from '../study-results.ts';
 
 /** Two cells with these runs, in a study whose main measure is another one. */
 function summaryOf(before: readonly number[], after: readonly number[], name = 'time-outs') {

@@ -3,7 +3,7 @@ import { paletteFor } from '../../../../cli/shell/terminal.ts';
 import { summarize } from '../../../../extensions/study/cli/summary.ts';
 import { tableLines } from '../../../../extensions/study/cli/table-layout.ts';
 import { resultLines } from '../../../../extensions/study/cli/text.ts';
-import { resultsOf } from '../../../support/sim/study-results.ts';
+import { resultsOf } from '../study-results.ts';
 
 const plain = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {});
 const NAMES = ['mean', 'min', 'p50', 'p90', 'p95', 'p99', 'max'].map((each) => `lookups latency ${each}`);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { plotFile } from '../../../../extensions/study/cli/plot-file.ts';
 import { estimateRows, runColumns, runsParquet } from '../../../../extensions/study/cli/tables.ts';
 import { buildPanels } from '../../../../extensions/study/panels.ts';
-import { type Numbers, resultsOf } from '../../../support/sim/study-results.ts';
+import { type Numbers, resultsOf } from '../study-results.ts';
 
 test('a run has its value in its column, or infinity if it did not end, or none', () => {
   const results = resultsOf('repeat: 3\nmeasure: convergence time', (_, seed) =>

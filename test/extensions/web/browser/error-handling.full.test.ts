@@ -1,7 +1,7 @@
 /** The page when something is refused or goes wrong. */
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../../scripts/browser.ts';
-import { soon } from '../../../support/ui/browser.ts';
+import { soon } from '../../support/browser.ts';
 import { Harness } from './harness.ts';
 import { RING, RUN } from './states.ts';
 

@@ -6,7 +6,7 @@ import { readdirSync } from 'node:fs';
 import { build } from 'esbuild';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
-import { closeTabs, newTab, sharedBrowser, type Tab } from '../../../support/ui/browser.ts';
+import { closeTabs, newTab, sharedBrowser, type Tab } from '../../support/browser.ts';
 import { OUTLINE, snapshotFile } from './pinned.ts';
 
 /** These start something when they are loaded. */

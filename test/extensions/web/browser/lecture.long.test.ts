@@ -4,8 +4,9 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
 import { executablePath } from '../../../../scripts/browser.ts';
-import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { closeTabs, newTab, open, sharedBrowser, soon, written } from '../../../support/ui/browser.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { closeTabs, newTab, open, sharedBrowser, soon, written } from '../../support/browser.ts';
+import { sim } from '../../support/shell.ts';
 
 const folder = temporaryFolder();
 afterAll(closeTabs);

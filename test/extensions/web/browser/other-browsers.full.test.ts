@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { serve } from '../../../../extensions/web/cli/serve.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { pinned, site } from '../../../support/ui/browser.ts';
+import { pinned, site } from '../../support/browser.ts';
 import { startFirefox, startWebKit } from './webdriver.ts';
 
 const folder = temporaryFolder();

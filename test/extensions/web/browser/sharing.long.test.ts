@@ -8,8 +8,9 @@ import { serve } from '../../../../extensions/web/cli/serve.ts';
 import { runData } from '../../../../extensions/web/page/html.ts';
 import { systems } from '../../../../protocols/registry.ts';
 import { executablePath } from '../../../../scripts/browser.ts';
-import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { closeTabs, fingerprintOf, LOCAL, newTab, sharedBrowser, site, soon } from '../../../support/ui/browser.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { closeTabs, fingerprintOf, LOCAL, newTab, sharedBrowser, site, soon } from '../../support/browser.ts';
+import { sim } from '../../support/shell.ts';
 
 const folder = temporaryFolder();
 const RING = `{ system: chord, duration: 30s, config: { idBits: 6, ids: [2, 16, 30, 45, 57] },

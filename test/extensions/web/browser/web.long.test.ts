@@ -19,7 +19,7 @@ import {
   type Tab,
   written,
   writtenFromText,
-} from '../../../support/ui/browser.ts';
+} from '../../support/browser.ts';
 import { JOINING } from './states.ts';
 
 /** Runs in the page: two workers take the scenarios in turn. */

@@ -4,7 +4,8 @@ import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
-import { sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { sim } from '../../support/shell.ts';
 
 const folder = temporaryFolder();
 const run = (...args: string[]) => sim(args, { systems, env: { INIT_CWD: folder, PEERSCOPE_COMMAND: './peerscope' } });

@@ -10,10 +10,11 @@ import { serve } from '../../../../extensions/web/cli/serve.ts';
 import { siteFiles } from '../../../../extensions/web/cli/site.ts';
 import packageJson from '../../../../package.json' with { type: 'json' };
 import { systems } from '../../../../protocols/registry.ts';
-import { inShell, sim, temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { replace, writeFiles } from '../../../support/cli/outside.ts';
 import { eventually } from '../../../support/eventually.ts';
 import { systems as greeters } from '../../../support/systems/greeters.ts';
+import { inShell, sim } from '../../support/shell.ts';
 
 const folder = temporaryFolder();
 const env = { INIT_CWD: folder };

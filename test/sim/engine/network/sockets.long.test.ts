@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../../../sim/index.ts';
 import { CoverageObserver } from '../../../../sim/tools/hunt/coverage.ts';
-import { finishSockets, planSockets, runSockets } from '../../../support/real/sockets.ts';
+import { finishSockets, planSockets, runSockets } from '../../../extensions/support/sockets.ts';
 
 const server = (code = '') => `net.createServer((s) => { watch(s); ${code} }).listen(80)`;
 /** A client that restarts does not connect again. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
-import { HEAD, read } from '../../../support/sim/studies.ts';
+import { HEAD, read } from '../../../extensions/study/studies.ts';
 
 function inPlay(name: string): string {
   const text = `system: chord\nduration: 1s\nnodes: 3\nplay: { menu: { Find: lookup }, show: [${name}] }\n`;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { planSockets } from '../../../support/real/sockets.ts';
+import { planSockets } from '../../../extensions/support/sockets.ts';
 import { explained, questionIn } from '../../../support/sim/why.ts';
 
 test('a counterexample shows a connection opening, stalling and failing, and none of its bytes', async () => {

@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Simulation } from '../../../../../sim/index.ts';
 import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
-import { finishSockets, planSockets, runSockets } from '../../../../support/real/sockets.ts';
+import { finishSockets, planSockets, runSockets } from '../../../support/sockets.ts';
 import { runInNode, writeProgram } from '../harness.ts';
 import programs from './sockets/testdata/programs.cjs';
 

@@ -17,10 +17,11 @@ import {
   type RunResult,
 } from '../../../../../extensions/study/run.ts';
 import type { Code } from '../../../../../sim/report/code.ts';
-import { inShell, temporaryFolder } from '../../../../support/cli/fake-shell.ts';
-import { replace, withShell } from '../../../../support/cli/outside.ts';
+import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
+import { replace } from '../../../../support/cli/outside.ts';
 import { closedPort } from '../../../../support/closed-port.ts';
 import { eventually } from '../../../../support/eventually.ts';
+import { inShell, withShell } from '../../../support/shell.ts';
 
 const HOUR_MS = 3_600_000;
 const [TASK, OTHER_TASK] = ['1', '2'].map((seed) => createTask({ hash: 'h', set: [] }, seed));

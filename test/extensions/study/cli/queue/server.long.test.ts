@@ -4,8 +4,9 @@ import timers from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import { closeOrDisconnect, QueueServer, waitWithTimeout } from '../../../../../extensions/study/cli/queue/server.ts';
 import { PROJECT } from '../../../../../loader/process/installation.ts';
-import { replace, withShell } from '../../../../support/cli/outside.ts';
+import { replace } from '../../../../support/cli/outside.ts';
 import { closedPort } from '../../../../support/closed-port.ts';
+import { withShell } from '../../../support/shell.ts';
 
 /** The waits that keep no process alive. None ends by itself. */
 function heldWaits() {

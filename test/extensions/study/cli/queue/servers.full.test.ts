@@ -11,8 +11,9 @@ import { QueuePool } from '../../../../../extensions/study/cli/queue/pool.ts';
 import { QueueServer } from '../../../../../extensions/study/cli/queue/server.ts';
 import { queueName } from '../../../../../extensions/study/cli/queue/versions.ts';
 import { simProcess } from '../../../../support/cli/as-process.ts';
-import { inShell, temporaryFolder } from '../../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
 import { eventually } from '../../../../support/eventually.ts';
+import { inShell } from '../../../support/shell.ts';
 
 const { PEERSCOPE_REDIS: redis, PEERSCOPE_POSTGRES: postgres } = process.env;
 const HOUR_MS = 3_600_000;

@@ -9,8 +9,9 @@ import { QueueServer } from '../../../../../extensions/study/cli/queue/server.ts
 import { findOtherVersion, queueName, registerVersion } from '../../../../../extensions/study/cli/queue/versions.ts';
 import { ownGreeters } from '../../../../cli/own-greeters.ts';
 import { copiedFolder } from '../../../../cli/transcript.ts';
-import { inShell, type Setting, sim, temporaryFolder } from '../../../../support/cli/fake-shell.ts';
+import { type Setting, temporaryFolder } from '../../../../support/cli/fake-shell.ts';
 import { eventually } from '../../../../support/eventually.ts';
+import { inShell, sim } from '../../../support/shell.ts';
 
 const STUDY = `study: Do more greeters answer better?
 scenario: greet.yaml

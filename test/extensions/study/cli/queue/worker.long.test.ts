@@ -9,10 +9,10 @@ import { QueueServer } from '../../../../../extensions/study/cli/queue/server.ts
 import { queueName } from '../../../../../extensions/study/cli/queue/versions.ts';
 import { worker } from '../../../../../extensions/study/cli/queue/worker.ts';
 import { createTask } from '../../../../../extensions/study/run.ts';
-import { inShell, temporaryFolder } from '../../../../support/cli/fake-shell.ts';
-import { withShell } from '../../../../support/cli/outside.ts';
+import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
 import { closedPort } from '../../../../support/closed-port.ts';
 import { eventually } from '../../../../support/eventually.ts';
+import { inShell, withShell } from '../../../support/shell.ts';
 
 describe.skipIf(spawnSync('redis-server', ['--version']).status !== 0)('on Redis', () => {
   const folder = temporaryFolder();

@@ -14,7 +14,7 @@ import {
   sharedBrowser,
   site,
   written,
-} from '../../../../support/ui/browser.ts';
+} from '../../../support/browser.ts';
 import { Harness } from '../harness.ts';
 import { RUN } from '../states.ts';
 

@@ -6,7 +6,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { systems } from '../../../../../protocols/registry.ts';
 import { executablePath } from '../../../../../scripts/browser.ts';
-import { sim, temporaryFolder } from '../../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
 import {
   closeTabs,
   eventOf,
@@ -17,7 +17,8 @@ import {
   soon,
   type Tab,
   written,
-} from '../../../../support/ui/browser.ts';
+} from '../../../support/browser.ts';
+import { sim } from '../../../support/shell.ts';
 import { expectPinned } from '../pinned.ts';
 
 const folder = temporaryFolder();

@@ -4,6 +4,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { executablePath } from '../../../../../scripts/browser.ts';
 import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
+import { SHOWCASES } from '../../../../support/ui/scenarios.ts';
 import {
   closeTabs,
   eventOf,
@@ -14,8 +15,7 @@ import {
   type Tab,
   written,
   writtenFromText,
-} from '../../../../support/ui/browser.ts';
-import { SHOWCASES } from '../../../../support/ui/scenarios.ts';
+} from '../../../support/browser.ts';
 import { expectPinned } from '../pinned.ts';
 import { JOINING } from '../states.ts';
 

@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { toPageState } from '../../../../../extensions/web/browser/worker/page-state.ts';
 import { executablePath } from '../../../../../scripts/browser.ts';
 import { open, QUIET } from '../../../../player/open.ts';
-import { soon } from '../../../../support/ui/browser.ts';
 import { openBusyToy } from '../../../../support/ui/toy.ts';
+import { soon } from '../../../support/browser.ts';
 import { Harness } from '../harness.ts';
 import { stateOf } from '../states.ts';
 

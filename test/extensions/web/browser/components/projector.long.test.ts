@@ -3,7 +3,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { executablePath } from '../../../../../scripts/browser.ts';
 import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
 import { isFull } from '../../../../support/long.ts';
-import { closeTabs, newTab, open, sharedBrowser, written } from '../../../../support/ui/browser.ts';
+import { closeTabs, newTab, open, sharedBrowser, written } from '../../../support/browser.ts';
 
 const folder = temporaryFolder();
 afterAll(closeTabs);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { executablePath } from '../../../../../scripts/browser.ts';
 import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
-import { closeTabs, newTab, open, sharedBrowser, writtenFromText } from '../../../../support/ui/browser.ts';
+import { closeTabs, newTab, open, sharedBrowser, writtenFromText } from '../../../support/browser.ts';
 
 const CRASH = `system: superpeer
 nodes: 8

@@ -10,7 +10,7 @@ import { serve } from '../../../../../extensions/web/cli/serve.ts';
 import { executablePath } from '../../../../../scripts/browser.ts';
 import { loadText, runText } from '../../../../support/load-text.ts';
 import { eachNth, isFull } from '../../../../support/long.ts';
-import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../../../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../../support/browser.ts';
 import { expectPinned } from '../pinned.ts';
 
 let browser: Browser;

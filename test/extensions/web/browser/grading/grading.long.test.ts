@@ -19,6 +19,7 @@ import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../../support/cli/outside.ts';
 import { isFull } from '../../../../support/long.ts';
 import { recordingNamed } from '../../../../support/sim/course.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../../support/browser.ts';
 import {
   type Contents,
   FORMS,
@@ -29,8 +30,7 @@ import {
   withScenario,
   workText,
   zipOf,
-} from '../../../../support/sim/homework.ts';
-import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../../../support/ui/browser.ts';
+} from '../../../support/homework.ts';
 
 const STUDENTS = 300;
 const ENDLESS = 'system: chord\nduration: 3000d\nnodes: 8\n';

@@ -8,11 +8,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { serve } from '../../../../../extensions/web/cli/serve.ts';
 import { systems } from '../../../../../protocols/registry.ts';
 import { executablePath } from '../../../../../scripts/browser.ts';
-import { sim, temporaryFolder } from '../../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../../support/cli/outside.ts';
 import { HOMEWORK, homework, solveByHand } from '../../../../support/sim/chord-homework.ts';
-import { workText } from '../../../../support/sim/homework.ts';
-import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../../../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../../support/browser.ts';
+import { workText } from '../../../support/homework.ts';
+import { sim } from '../../../support/shell.ts';
 
 const submit = (name: string, seed: string, answers: Record<string, string[]>) =>
   [`${name}.recording`, workText(HOMEWORK, name, { seed, answers })] as const;

@@ -21,7 +21,7 @@ import {
   soon,
   written,
   writtenFromText,
-} from '../../../../support/ui/browser.ts';
+} from '../../../support/browser.ts';
 import { JOINING } from '../states.ts';
 import { FIRST_LESSON } from './first-lesson.ts';
 

@@ -16,7 +16,7 @@ import {
 } from '../../../../../sim/recording/lesson/question.ts';
 import { LETTERS } from '../../../../../sim/recording/recording.ts';
 import { COURSE, lessonNamed, REPAIRS } from '../../../../support/sim/course.ts';
-import { closeTabs, LOCAL, newTab, sharedBrowser, site } from '../../../../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site } from '../../../support/browser.ts';
 
 interface Reader {
   begin(): Promise<void>;

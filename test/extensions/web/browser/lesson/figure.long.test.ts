@@ -5,7 +5,7 @@ import { encodeRun } from '../../../../../extensions/web/browser/link.ts';
 import { executablePath } from '../../../../../scripts/browser.ts';
 import { recordingText } from '../../../../../sim/recording/write.ts';
 import { recordingNamed } from '../../../../support/sim/course.ts';
-import { soon } from '../../../../support/ui/browser.ts';
+import { soon } from '../../../support/browser.ts';
 import { serveSite } from '../site/served.ts';
 
 const NAME = '07-no-answer-is-not-a-no';

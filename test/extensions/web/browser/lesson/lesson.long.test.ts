@@ -1,7 +1,7 @@
 /** The components of a lesson, each by itself. */
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../../../scripts/browser.ts';
-import { soon } from '../../../../support/ui/browser.ts';
+import { soon } from '../../../support/browser.ts';
 import { Harness } from '../harness.ts';
 import { lessonStates } from '../states.ts';
 

@@ -1,7 +1,7 @@
 /** The picture: its signs to two decimals, the messages on its canvas, and hands and keys on it. */
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../../../scripts/browser.ts';
-import { soon } from '../../../../support/ui/browser.ts';
+import { soon } from '../../../support/browser.ts';
 import { Harness } from '../harness.ts';
 import { ring, stateOf } from '../states.ts';
 

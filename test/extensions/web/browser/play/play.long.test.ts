@@ -23,7 +23,7 @@ import {
   soon,
   type Tab,
   written,
-} from '../../../../support/ui/browser.ts';
+} from '../../../support/browser.ts';
 
 /** A control to move from end to end, and a challenge with the keys that solve it. */
 const PLAYS = [

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../../../scripts/browser.ts';
-import { eventOf, soon } from '../../../../support/ui/browser.ts';
+import { eventOf, soon } from '../../../support/browser.ts';
 import { serveSite } from '../site/served.ts';
 
 /** The middle of a message on the canvas: the first square that is filled with one dark colour. */

@@ -8,8 +8,8 @@ import { serve } from '../../../../../extensions/web/cli/serve.ts';
 import { executablePath } from '../../../../../scripts/browser.ts';
 import { readRecording } from '../../../../../sim/recording/read.ts';
 import { bookmarksOf } from '../../../../../sim/recording/recording.ts';
-import { command } from '../../../../support/cli/commands.ts';
-import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../../../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../../support/browser.ts';
+import { command } from '../../../support/shell.ts';
 
 let browser: Browser;
 let server: Server;

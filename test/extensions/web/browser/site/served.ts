@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
 import { serve } from '../../../../../extensions/web/cli/serve.ts';
-import { closeTabs, LOCAL, newTab, sharedBrowser, site, type Tab } from '../../../../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, sharedBrowser, site, type Tab } from '../../../support/browser.ts';
 
 /** The picture of a run that has arrived at its moment. */
 export const PICTURE = '[data-fingerprint][aria-busy=false] #picture';

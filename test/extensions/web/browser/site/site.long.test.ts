@@ -11,15 +11,7 @@ import type { Files } from '../../../../../extensions/web/cli/site.ts';
 import { systems } from '../../../../../protocols/registry.ts';
 import { executablePath } from '../../../../../scripts/browser.ts';
 import { COURSE } from '../../../../support/sim/course.ts';
-import {
-  closeTabs,
-  eventOf,
-  fingerprintOf,
-  LOCAL,
-  newTab,
-  sharedBrowser,
-  site,
-} from '../../../../support/ui/browser.ts';
+import { closeTabs, eventOf, fingerprintOf, LOCAL, newTab, sharedBrowser, site } from '../../../support/browser.ts';
 import { expectPinned } from '../pinned.ts';
 
 let files: Files;

@@ -2,7 +2,7 @@
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../../../scripts/browser.ts';
-import { soon } from '../../../../support/ui/browser.ts';
+import { soon } from '../../../support/browser.ts';
 import { PICTURE, serveSite } from './served.ts';
 
 const clockOf = (page: Page) => page.locator('.showcase time').textContent();

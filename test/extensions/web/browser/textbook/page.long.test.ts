@@ -5,7 +5,8 @@ import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { systems } from '../../../../../protocols/registry.ts';
 import { executablePath } from '../../../../../scripts/browser.ts';
-import { sim, temporaryFolder } from '../../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
+import { sim } from '../../../support/shell.ts';
 import { serveSite } from '../site/served.ts';
 
 const answer = (page: Page, text: string) => page.getByRole('heading', { name: text, exact: true }).waitFor();

@@ -11,7 +11,7 @@ import { systems } from '../../../../../../protocols/registry.ts';
 import { executablePath } from '../../../../../../scripts/browser.ts';
 import { readRecording } from '../../../../../../sim/recording/read.ts';
 import { bookmarksOf } from '../../../../../../sim/recording/recording.ts';
-import { sim, temporaryFolder } from '../../../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../../../support/cli/fake-shell.ts';
 import { isFull } from '../../../../../support/long.ts';
 import {
   closeTabs,
@@ -22,7 +22,8 @@ import {
   sharedBrowser,
   soon,
   written,
-} from '../../../../../support/ui/browser.ts';
+} from '../../../../support/browser.ts';
+import { sim } from '../../../../support/shell.ts';
 
 const folder = temporaryFolder();
 const COURSE = 'docs/examples/course';

@@ -8,18 +8,10 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { serve } from '../../../../../../extensions/web/cli/serve.ts';
 import { systems } from '../../../../../../protocols/registry.ts';
 import { executablePath } from '../../../../../../scripts/browser.ts';
-import { sim, temporaryFolder } from '../../../../../support/cli/fake-shell.ts';
+import { temporaryFolder } from '../../../../../support/cli/fake-shell.ts';
 import { isFull } from '../../../../../support/long.ts';
-import {
-  closeTabs,
-  LOCAL,
-  newTab,
-  open,
-  sharedBrowser,
-  site,
-  soon,
-  type Tab,
-} from '../../../../../support/ui/browser.ts';
+import { closeTabs, LOCAL, newTab, open, sharedBrowser, site, soon, type Tab } from '../../../../support/browser.ts';
+import { sim } from '../../../../support/shell.ts';
 
 const folder = temporaryFolder();
 const LESSON = 'lessons/02-a-peer-joins.html';

@@ -11,7 +11,7 @@ import { recordAgain } from '../../../sim/recording/recorder.ts';
 import type { Recording, Submission } from '../../../sim/recording/recording.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
-import { systems as greeters } from '../systems/greeters.ts';
+import { systems as greeters } from '../../support/systems/greeters.ts';
 
 export type Contents = Readonly<Record<string, string | Uint8Array>>;
 

@@ -6,7 +6,7 @@ import { planFromRaw } from '../../../sim/tools/runs/run.ts';
 
 const system = defineSystem({
   name: 'sockets',
-  roles: { n: hosted(new URL('../../extensions/hosted/javascript/inside/sockets/testdata/node.ts', import.meta.url)) },
+  roles: { n: hosted(new URL('../hosted/javascript/inside/sockets/testdata/node.ts', import.meta.url)) },
   settings: settings({ code: z.array(z.string()).default([]) }),
 });
 

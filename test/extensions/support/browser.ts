@@ -7,8 +7,8 @@ import { vi } from 'vitest';
 import { type Files, siteFiles } from '../../../extensions/web/cli/site.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { executablePath, launch } from '../../../scripts/browser.ts';
-import { sim } from '../cli/fake-shell.ts';
-import { PATIENCE_MS } from '../eventually.ts';
+import { PATIENCE_MS } from '../../support/eventually.ts';
+import { sim } from './shell.ts';
 
 if (executablePath === undefined) {
   console.warn('SKIPPED: the page in a browser. These tests need Chromium: apt-get install chromium');

@@ -5,7 +5,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished, vi } from 'vitest';
-import type { Exit, Program } from '../../extensions/hosted/program.ts';
+import type { Exit, Program } from '../../../extensions/hosted/program.ts';
 
 const known = new Map<string, boolean>();
 
