@@ -1,3 +1,5 @@
+/** Reads the data files that a scenario names, such as traces and delay matrices. */
+
 import { realpathSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { decodeText } from '../sim/files/text.ts';

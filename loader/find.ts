@@ -1,3 +1,5 @@
+/** Finds the file that a name on the command line means: the user's own, or a shipped scenario or lesson. */
+
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { nearestFew } from '../sim/scenario/errors/nearest.ts';

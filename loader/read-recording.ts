@@ -1,3 +1,5 @@
+/** Reads a recording from its file, or from the HTML file that contains it. */
+
 import type { RunData } from '../player/run-data.ts';
 import { escapeLine, shellQuote } from '../sim/base/escape.ts';
 import { explainUnreadable } from '../sim/base/formats.ts';

@@ -1,3 +1,5 @@
+/** Reads files and folders, with limits on their size and with errors that a user understands. */
+
 import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, relative, sep } from 'node:path';
 import { shellQuote } from '../sim/base/escape.ts';

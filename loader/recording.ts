@@ -1,3 +1,5 @@
+/** Loads a recording with all that playing it needs: its systems, its scenario and its plan. */
+
 import { dirname } from 'node:path';
 import packageJson from '../package.json' with { type: 'json' };
 import type { Plan } from '../sim/index.ts';

@@ -1,3 +1,5 @@
+/** Whether a run fits into the memory that is left. */
+
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { type Plan, Simulation } from '../sim/index.ts';

@@ -1,7 +1,7 @@
 /**
  * How a command is declared. This folder has only help texts and options, so `--help` loads no
- * simulator. `program.ts` connects each command to its function, which gets the type of its options
- * from here.
+ * simulator. `cli/program.ts` connects each command to its function, which gets the type of its
+ * options from here. An extension does both in its own `cli/`, in `command.ts` and `index.ts`.
  */
 import type { Command, CommandUnknownOpts } from '@commander-js/extra-typings';
 import { commandName, type Env } from '../../loader/process/user.ts';

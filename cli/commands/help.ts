@@ -58,14 +58,12 @@ export function configureMainHelp(program: Command, env: Shell['env']): void {
       help.visibleCommands(command).map((each) => [each.name(), help.subcommandDescription(each)]),
     );
     const width = Math.max(...[...summaries.keys()].map(({ length }) => length));
-    const groups = Object.entries(COMMAND_GROUPS).map(([heading, names]) =>
-      [
-        heading,
-        ...names
-          .filter((name) => summaries.has(name))
-          .map((name) => help.formatItem(name, width, summaries.get(name) ?? '', help)),
-      ].join('\n'),
-    );
+    const groups = Object.entries(COMMAND_GROUPS).flatMap(([heading, names]) => {
+      // The command of an extension may be missing.
+      const known = names.filter((name) => summaries.has(name));
+      const rows = known.map((name) => help.formatItem(name, width, summaries.get(name) ?? '', help));
+      return rows.length === 0 ? [] : [heading, ...rows].join('\n');
+    });
     const more = `${program.name()} run --help has the options of a run, terms and exit codes.\n`;
     return [usage, description, examples(env, ...EXAMPLES).trim(), ...groups, options, more].join('\n\n');
   };

@@ -1,6 +1,6 @@
 /**
- * A preview: one whole run, for the metrics beside the controls of "play" and for grading a
- * challenge.
+ * A preview: one whole run, for the metrics beside the controls of "play" in the web UI, and for
+ * the result of a challenge there.
  */
 
 import { goalSentence, resultValue } from '../../player/lesson/goal-text.ts';

@@ -1,5 +1,5 @@
 /**
- * The student's progress in a lesson. The rules are in `player/lesson/lesson.ts`; this file adds the
+ * The student's progress in a lesson. The rules are in `lesson.ts`; this file adds the
  * trip, during which the run plays from one stop to the next.
  */
 import type { Address, World } from '../../sim/index.ts';

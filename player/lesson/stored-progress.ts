@@ -1,4 +1,7 @@
-/** Writes the progress in all lessons. Apart from `progress.ts`, so that pages need no zod for it. */
+/**
+ * Writes the progress in all lessons. It stands apart from the reader,
+ * `sim/recording/lesson/progress.ts`, so that the web UI needs no zod for it.
+ */
 import { explainUnreadable, FORMATS } from '../../sim/base/formats.ts';
 import type { StudentProgress } from '../../sim/recording/lesson/progress.ts';
 

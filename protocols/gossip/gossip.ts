@@ -14,7 +14,7 @@
  * A peer publishes a new version even if no file name has changed: the version is also its
  * heartbeat, which keeps its metadata from expiring.
  *
- * Traits fix the flaws of the original (`setup/variants.ts`). The calls into `extensions/hooks.ts`
+ * Traits fix the flaws of the original (`setup/variants.ts`). The calls into `algorithms/hooks.ts`
  * are for parts that the original does not have; they change nothing in what a peer stores.
  */
 

@@ -1,7 +1,7 @@
 /**
  * A peer: which function handles each input. The original protocol is in `gossip.ts`, and the
  * clients' operations are in `queries.ts`. `partners.ts` draws the partners, among all peers or
- * among a peer's neighbours. The files in `extensions/` go beyond the original:
+ * among a peer's neighbours. The files in `algorithms/` go beyond the original:
  * - `anti-entropy.ts` and `rumor.ts` replace activities 2 and 3 by a cycle every t2;
  * - `failure-detector.ts` uses new versions as heartbeats;
  * - `push-sum.ts` estimates the mean of the peers' values;

@@ -37,4 +37,5 @@ export function shellQuote(text: string): string {
   return /["$`!]|\\(\\|\n|$)/.test(text) ? `'${text.replaceAll("'", "'\\''")}'` : `"${text}"`;
 }
 
+/** For the text of an element, and for an attribute in double quotes. It also serves XML. */
 export const escapeHtml = (text: string) => text.replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);

@@ -1,3 +1,4 @@
+/** The size limit of a recording's file. */
 import { MAX_DATA_LENGTH } from '../scenario/language/bounds.ts';
 
 /** Enough for a scenario of 1 MiB with its data, and a long session. */

@@ -1,3 +1,5 @@
+/** Writes a run as an HTML file, for `page`, `--page` and `hunt --pages`. */
+
 import { parse } from 'node:path';
 import type { OutputTarget } from '../../../cli/files/target.ts';
 import { writeNew, writeTo } from '../../../cli/files/write.ts';

@@ -1,4 +1,4 @@
-/** Bundles the page: its code, the code of its worker, and its style with the font. */
+/** Bundles the web UI: its code, the code of its worker, and its style with the font. */
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

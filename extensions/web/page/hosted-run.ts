@@ -1,3 +1,5 @@
+/** A browser cannot run hosted code, so the HTML file of such a run gets its outputs and explanations. */
+
 import type { Source } from '../../../loader/load.ts';
 import type { Pace } from '../../../loader/process/pace.ts';
 import packageJson from '../../../package.json' with { type: 'json' };

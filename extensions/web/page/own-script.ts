@@ -1,6 +1,6 @@
 /**
- * The user's own systems as a script for the page's engine (`extensions/web/browser/worker/own-systems.ts`). Imports
- * of Peerscope get what the engine has.
+ * The user's own systems as a script for the worker of the web UI (`../browser/worker/own-systems.ts`).
+ * Imports of Peerscope get the modules that the worker has.
  */
 import { isBuiltin } from 'node:module';
 import { dirname, resolve } from 'node:path';

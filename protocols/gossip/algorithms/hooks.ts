@@ -1,6 +1,6 @@
 /**
- * The hooks by which the five activities call the extensions. `gossip.ts` knows the extensions only
- * through this file. `peer.ts` gives them their own messages, timers and operations.
+ * The hooks by which the five activities call the algorithms in this folder. `gossip.ts` knows
+ * them only through this file. `peer.ts` gives them their own messages, timers and operations.
  */
 import type { Address } from '../../../sim/protocol.ts';
 import { find, type Keyed, retain } from '../by-origin.ts';

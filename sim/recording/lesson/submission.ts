@@ -1,6 +1,6 @@
 /**
  * A submission is a recording with the key `sheet`: a student's name, notes and progress. None of
- * it is trusted; `grade-submission.ts` verifies it.
+ * it is trusted; `extensions/grading/grade-submission.ts` verifies it.
  */
 import { z } from 'zod';
 import {

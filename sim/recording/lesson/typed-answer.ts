@@ -1,4 +1,7 @@
-/** A typed answer: its form in a lesson, and how a student's text is read and compared. `instance.ts` runs it. */
+/**
+ * A typed answer: its form in a lesson, and how a student's text is read and compared.
+ * `player/lesson/instance.ts` runs it.
+ */
 
 export const ANSWER_KINDS = ['number', 'route', 'table'] as const;
 

@@ -82,7 +82,16 @@ const bans = new Set([
 ]);
 
 describe('the determinism bans', () => {
-  const folders = ['sim', 'protocols/chord', 'cli'];
+  const deterministic = [
+    'sim',
+    'protocols/chord',
+    'player/lesson',
+    'extensions/export',
+    'extensions/grading/homework',
+    'extensions/study',
+  ];
+  const others = ['cli', 'extensions/study/cli', 'extensions/live'];
+  const folders = [...deterministic, ...others];
   const fileOf = (folder: string, kind: 'broken' | 'allowed', index: number) => `${folder}/${kind}-${index}.ts`;
   const messages = new Map<string, string>();
   let repository: SmallRepository;
@@ -107,7 +116,7 @@ describe('the determinism bans', () => {
   });
   afterAll(() => repository.remove());
 
-  describe.each(['sim', 'protocols/chord'])('in %s', (folder) => {
+  describe.each(deterministic)('in %s', (folder) => {
     test.each(broken.map(([code, message], index) => ({ code, message, index })))(
       'refuse $code',
       ({ message, index }) => {
@@ -126,6 +135,6 @@ describe('the determinism bans', () => {
   });
 
   test('leave the other folders alone', () => {
-    expect([...messages.keys()].filter((path) => path.startsWith('cli/'))).toEqual([]);
+    expect([...messages.keys()].filter((path) => others.some((folder) => path.startsWith(`${folder}/`)))).toEqual([]);
   });
 });

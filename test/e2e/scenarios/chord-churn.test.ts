@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
-import { sim } from '../../extensions/support/shell.ts';
+import { sim } from '../../support/cli/fake-shell.ts';
 import { root } from '../../support/repository.ts';
 import pinned from './fingerprints.json' with { type: 'json' };
 

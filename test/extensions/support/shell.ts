@@ -1,5 +1,6 @@
 /** The helpers of `test/support/cli/` that run a command, but with all extensions, as users have it. */
 import * as extensions from '../../../extensions/index.ts';
+import * as sessions from '../../cli/sessions.ts';
 import * as transcripts from '../../cli/transcript.ts';
 import * as commands from '../../support/cli/commands.ts';
 import * as core from '../../support/cli/fake-shell.ts';
@@ -11,3 +12,5 @@ export const withShell: typeof outside.withShell = (act, setting) => outside.wit
 export const command: typeof commands.command = (args, setting) => commands.command(args, { extensions, ...setting });
 export const compareTranscript: typeof transcripts.compareTranscript = (file, setting, ...more) =>
   transcripts.compareTranscript(file, { extensions, ...setting }, ...more);
+export const answerTo: typeof sessions.answerTo = (line, setting) =>
+  sessions.answerTo(line, { extensions, ...setting });

@@ -20,7 +20,7 @@ const CONNECT_MS = 5_000;
 const POLL_MS = 1_000;
 /** If a worker does not renew its lock within this time, another one gets its runs. */
 const LOCK_TIMEOUT_MS = 10_000;
-/** BullMQ's limit on worker crashes for one run. `extensions/study/cli/queue/worker.ts` has a lower one. */
+/** BullMQ's limit on worker crashes for one run. `worker.ts` has a lower one. */
 const MAX_STALLS = 100;
 
 export class QueueServer {

@@ -3,13 +3,12 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { recordingText } from '../../../../sim/recording/write.ts';
 import { customGreeters } from '../../../cli/custom-greeters.ts';
-import { answerTo } from '../../../cli/sessions.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { needs } from '../../../support/needs.ts';
 import { greeter, greeters } from '../../../support/systems/greeters.ts';
 import { plainDraft, recordDraft } from '../../support/homework.ts';
-import { compareTranscript, sim } from '../../support/shell.ts';
+import { answerTo, compareTranscript, sim } from '../../support/shell.ts';
 
 const env = { INIT_CWD: temporaryFolder() };
 const FEW = 'system: greeters\nnodes: 2\nduration: 3s\nnetwork: { latency: 10ms }\n';

@@ -8,11 +8,10 @@ import { Results } from '../../../../extensions/study/results.ts';
 import { executeTask, PlanCache } from '../../../../extensions/study/run.ts';
 import { systems } from '../../../../protocols/registry.ts';
 import { ownGreeters } from '../../../cli/own-greeters.ts';
-import { answerTo } from '../../../cli/sessions.ts';
 import { copiedFolder } from '../../../cli/transcript.ts';
 import { type Setting, temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { replace, writeFiles } from '../../../support/cli/outside.ts';
-import { sim } from '../../support/shell.ts';
+import { answerTo, sim } from '../../support/shell.ts';
 import { SCENARIO, studyWith } from '../studies.ts';
 
 const STUDY = 'study: Do more greeters answer better?\nscenario: greet.yaml\nvary: { nodes: [3, 4] }\nrepeat: 2\n';

@@ -2,11 +2,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import packageJson from '../../../../package.json' with { type: 'json' };
-import { answerTo } from '../../../cli/sessions.ts';
 import { copiedFolder } from '../../../cli/transcript.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { writeCourse } from '../../../support/cli/small-course.ts';
-import { sim } from '../../support/shell.ts';
+import { answerTo, sim } from '../../support/shell.ts';
 
 const env = copiedFolder({
   'few.yaml':

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import { expect, test } from 'vitest';
-import { answerTo } from '../../../cli/sessions.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { failing, replace, writeFiles } from '../../../support/cli/outside.ts';
+import { answerTo } from '../../support/shell.ts';
 
 const folder = temporaryFolder();
 const env = { INIT_CWD: folder, PEERSCOPE_COMMAND: 'ps' };
