@@ -26,7 +26,7 @@ const { values, positionals } = parseArgs({
   options: {
     seed: { type: 'string', default: '1' },
     limit: { type: 'string', default: '60' },
-    in: { type: 'string', default: 'sim,protocols,session,platform,cli' },
+    in: { type: 'string', default: 'sim,protocols,player,loader,cli' },
     // Tests in a browser wait most of the time, so more workers than cores can help.
     workers: { type: 'string', default: '2' },
     tests: { type: 'string', default: 'test/' },
