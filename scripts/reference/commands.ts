@@ -11,7 +11,7 @@ interface OptionRow {
 }
 
 const INTRODUCTION = `Type \`./peerscope\` in a clone, and \`npx peerscope\` in [your own project](../how-to/install.md). \`--help\` after a command prints
-its section of this page.
+its section of this page. The core's commands come first; those from \`export\` on belong to [extensions](../explanation/architecture.md#extensions).
 
 A scenario is a path, or the name of a shipped one: \`chord-churn\` is \`scenarios/chord-churn.yaml\`, and \`famous/paid-twice\` is a
 [famous bug](../examples/famous/README.md), whose system is loaded with it. \`replay\` and \`page\` take a shipped lesson as \`lessons/NAME\`.
