@@ -35,6 +35,7 @@ const MAX_WITHOUT_CROWD = 32;
 /** If more nodes of a crowd than this are not in their normal state, they are not named either. */
 const MAX_NAMED_IN_CROWD = 10;
 
+/** A ring with at most this many members names them all, also in a lesson. */
 const MAX_ALL_NAMED_ON_RING = 16;
 
 const FORMS = { circle, ring, columns, lanes, matrix, plot, graph };

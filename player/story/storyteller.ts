@@ -41,6 +41,7 @@ export interface StoryEnding extends Moment {
 
 /** A story has the screen for at least this long. Under churn, requests then get their turn. */
 const [TURN_US, REQUESTS_US] = [8 * SECOND, 5 * SECOND];
+/** A story stays for this long after its ending, so that the ending can be read. */
 const ENDING_VISIBLE_US = 5 * SECOND;
 /** A system may never recover, so a story ends this long after the last fault has begun or ended. */
 const MAX_REPAIR_US = 150 * SECOND;

@@ -11,6 +11,7 @@ import { type Column, type PanelLayout, sideWidth, stackLists, stackPanels, stac
 import type { Size } from './surface.ts';
 
 const HEADER_ROWS = 4;
+/** The rows from which a screen has the tabs, and the columns from which it also has the side. */
 const [TALL, WIDE] = [30, 110];
 const ROWS_FOR_TWO_LISTS = 36;
 /** From this width on, a ring has room for its routing tables or its gauges. */

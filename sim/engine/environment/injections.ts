@@ -21,7 +21,10 @@ export class Injections<P extends ProtocolTypes> extends EnginePart<P> {
   private readonly planned = orderInjections(this.engine.plan.actions);
   private nextIndex = 0;
 
-  /** The time of the next planned injection; Infinity if its event is still to come. */
+  /**
+   * The time of the next planned injection; Infinity if its event is still to come. Injections keep
+   * their order, so one that waits for its event also delays later ones that have `keep-time`.
+   */
   get nextUs(): number {
     if (this.nextIndex === this.planned.length) return Infinity;
     const { afterEvent, atUs, keepsTime } = this.engine.plan.actions[this.planned[this.nextIndex]];

@@ -17,7 +17,9 @@ export interface ProcessClass {
 }
 
 /**
- * Draws `any`, and binds `rest` to the other entries.
+ * Draws `any`, and binds `rest` to the other entries. If the draws of all subjects cannot be
+ * disjoint, those of each subject still are. Take two `lookup` entries with `any 50%` and an `upload`
+ * entry with `any 80%`: the lookups get different processes, and the uploads overlap with both.
  * @param mixesSubjects whether the draws of all subjects are disjoint, if there are enough processes.
  */
 export function drawClasses(

@@ -20,6 +20,9 @@ export interface BlockedPacket {
 /**
  * Asks the NAT of the receiver when a packet arrives. So two hosts behind NATs reach each other if
  * both send at about the same time: *hole punching* (RFC 5128, section 3.3).
+ *
+ * A transfer arrives however long it takes, but renews the NAT's time for other packets only when it
+ * ends.
  */
 export class NatFilter<P extends ProtocolTypes> extends EnginePart<P> {
   /** False without a NAT, and if it has decided when the packet was sent. */

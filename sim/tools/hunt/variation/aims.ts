@@ -5,7 +5,7 @@
  *
  * | aim | what it does |
  * | --- | --- |
- * | `crash` | crashes wait for a moment, end within milliseconds, or come close together |
+ * | `crash` | crashes wait for a moment, end within 5 ms, or come close together |
  * | `duplicate`, `delay` | single messages arrive again, or for the first time, much later |
  * | `one-way` | partitions and isolations block only one direction |
  * | `disk` | disks are slow for as long as faults may happen |
