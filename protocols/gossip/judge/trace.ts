@@ -12,6 +12,7 @@ import type { JudgeState } from './state.ts';
 
 /** In a larger network, no deliveries are recorded. */
 export const MAX_TRACED_PEERS = 256;
+/** Up to this many peers each get a box with their lists. More show who has one update. */
 const MAX_PEERS_WITH_LISTS = 6;
 /** A change of files that has reached all peers stays in the picture at least this long. */
 const HOLD_US = 30 * SECOND;
