@@ -3,11 +3,13 @@
  * `./peerscope ARGUMENTS` prints it into a file. `ARGUMENTS | "TEXT" "TEXT"` quotes only the first
  * line with each text.
  */
+
 import { readdirSync } from 'node:fs';
 import { runProgram } from '../cli/program.ts';
 import type { Shell, Sink } from '../cli/shell/shell.ts';
 import * as extensions from '../extensions/index.ts';
 import { systems } from '../protocols/registry.ts';
+import { splitWords } from './split-words.ts';
 
 /** The README and all pages below `docs/`. */
 export function pageFiles(): readonly string[] {
@@ -71,9 +73,4 @@ export function createCapturingShell(out: string[], err: string[]): Shell {
     onSignal: () => () => {},
     terminal: null,
   };
-}
-
-/** Words as a shell splits them, with single or double quotes. */
-export function splitWords(line: string): readonly string[] {
-  return [...line.matchAll(/(['"])(.*?)\1|(\S+)/gs)].map(([, , quoted, plain]) => quoted ?? plain);
 }

@@ -1,13 +1,13 @@
 /** Commands that a signal, the clock, a full disk or a bug ends early. */
 
-import fs, { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { runProgram } from '../../cli/program.ts';
 import type { Shell } from '../../cli/shell/shell.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { inShell, type Setting, sim } from '../support/cli/fake-shell.ts';
-import { failing, replace } from '../support/cli/outside.ts';
+import { fillDiskAfter } from '../support/cli/outside.ts';
 import { defectiveGreeters } from './custom-greeters.ts';
 import { answerTo } from './sessions.ts';
 import { copiedFolder } from './transcript.ts';
@@ -78,15 +78,6 @@ describe('the clock', () => {
 });
 
 describe('a full disk', () => {
-  /** Files of lines take this number of lines. */
-  function fillAfter(lines: number): void {
-    let isFull = false;
-    replace(fs, 'writeSync', (real) => (descriptor: number, data: Buffer) => {
-      if (isFull) failing('ENOSPC')();
-      isFull = true;
-      return real(descriptor, `${data.toString().split('\n').slice(0, lines).join('\n')}\n`);
-    });
-  }
   const endOf = (text: string) => text.slice(text.lastIndexOf('\n\n') + 2);
 
   test.each([
@@ -98,9 +89,8 @@ describe('a full disk', () => {
     ['few.yaml --quiet --trace 2.txt', 9, /\nIt is valid up to event \d+, at 1\S*s\./],
     ['few.yaml --keys quit --cast 3.txt', 1, /\nThere is nothing in it\./],
     ['few.yaml --keys quit --cast 4.txt', 2, /\nIt is valid for its first 0 s\./],
-    ['export few.yaml --shiviz 5.txt', 2, /--shiviz: 5\.txt is incomplete: no space left on the device/],
   ])('is told by: %s', async (line, lines, end) => {
-    fillAfter(lines);
+    fillDiskAfter(lines);
     const text = await answerTo(line, { env });
     expect(endOf(text)).toMatch(end);
     expect(text).toMatch(/\n\[exit 2\]$/);

@@ -1,6 +1,6 @@
 /** For commands that need a setting of their own, such as a signal. */
 import packageJson from '../../package.json' with { type: 'json' };
-import { splitWords } from '../../scripts/quoted-outputs.ts';
+import { splitWords } from '../../scripts/split-words.ts';
 import { withColourNames } from '../support/cli/colours.ts';
 import { type Outcome, type Setting, sim } from '../support/cli/fake-shell.ts';
 

@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path';
 import { expect } from 'vitest';
 import { runProgram } from '../../cli/program.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import { splitWords } from '../../scripts/quoted-outputs.ts';
+import { splitWords } from '../../scripts/split-words.ts';
 import { withColourNames } from '../support/cli/colours.ts';
 import { FOLDER, inShell, type Outcome, type Setting, temporaryFolder } from '../support/cli/fake-shell.ts';
 

@@ -12,8 +12,9 @@ import { Simulation } from '../../sim/index.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { compareEffects } from '../../sim/tools/compare/effects.ts';
 import { CASE_FACTOR } from '../support/protocols/model-based.ts';
+import { COMMITS, LAST_RELEASE } from '../support/releases.ts';
 import { randomScenarios } from './random-scenarios.ts';
-import { COMMITS, FIVE_SYSTEMS, LAST_RELEASE } from './support.ts';
+import { FIVE_SYSTEMS } from './support.ts';
 
 const against = process.env.PEERSCOPE_AGAINST;
 const newest = against === undefined ? LAST_RELEASE : packageJson.version;

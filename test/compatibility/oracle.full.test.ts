@@ -12,10 +12,11 @@ import { readRecording } from '../../sim/recording/read.ts';
 import { sim } from '../extensions/support/shell.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { CASE_FACTOR } from '../support/protocols/model-based.ts';
+import { COMMITS } from '../support/releases.ts';
 import { root } from '../support/repository.ts';
 import { randomScenarios } from './random-scenarios.ts';
 import { renamePrivateFields } from './rename-private.ts';
-import { COMMITS, FIVE_SYSTEMS, RELEASES } from './support.ts';
+import { FIVE_SYSTEMS, RELEASES } from './support.ts';
 
 const folder = temporaryFolder();
 const execute = promisify(execFile);

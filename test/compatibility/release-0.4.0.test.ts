@@ -5,7 +5,7 @@ import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { systems } from '../../protocols/registry.ts';
-import { splitWords } from '../../scripts/quoted-outputs.ts';
+import { splitWords } from '../../scripts/split-words.ts';
 import { sim } from '../extensions/support/shell.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { isLong } from '../support/long.ts';

@@ -1,8 +1,6 @@
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { ownFolder } from '../../extensions/web/cli/own-folder.ts';
-import { ownRuns } from '../../extensions/web/cli/own-runs.ts';
 import { loadPlayableRecording } from '../../loader/recording.ts';
 import { isPanel, MAIN_PANELS } from '../../player/view/panels.ts';
 import { systems as shipped } from '../../protocols/registry.ts';
@@ -52,12 +50,6 @@ test.each(['replay', 'replay --set nodes=3', 'why', 'why --seed 2', 'diff'])(
     expect(textOf('a.recording')).toBe(draft);
   },
 );
-
-test('a site has a draft as a lecture', () => {
-  writeFiles(folder, { 'site/a.recording': writeDraft(FEW), 'site/a.yaml': FEW });
-  const runs = ownRuns({ folder: ownFolder('site', env), env, errors: [] }, systems);
-  expect(runs.get('a.recording')).toMatchObject({ isLecture: true, run: { scenario: { text: FEW } } });
-});
 
 test.each([
   ['a.yaml:3:11', ''],

@@ -4,7 +4,7 @@ import { systems } from '../../../protocols/registry.ts';
 import { inShell } from '../../support/cli/fake-shell.ts';
 
 /** The arguments that would run after npm has left these (null if refused), and what the user is told. */
-export async function restore(left: readonly string[], env: Readonly<Record<string, string>>) {
+export async function restore(left: readonly string[], env: Readonly<Record<string, string>>, extensions = {}) {
   let args: string | null = null;
   const { err } = await inShell(
     async (shell) => {
@@ -16,7 +16,7 @@ export async function restore(left: readonly string[], env: Readonly<Record<stri
         return reportError(error, shell);
       }
     },
-    { env, systems },
+    { env, systems, extensions },
   );
   return { args, err };
 }

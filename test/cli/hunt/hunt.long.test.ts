@@ -1,4 +1,4 @@
-import fs, { existsSync, readdirSync, readFileSync } from 'node:fs';
+import fs, { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import type { HuntOptions } from '../../../cli/commands/failures.ts';
@@ -26,14 +26,13 @@ function hunted(options: Partial<HuntOptions>, setting: Setting = {}) {
   return inShell((shell) => hunt('few.yaml', all, shell, { worker }), { env, tickMs: 0, ...setting });
 }
 
-test('each finding gets a page, and an explanation unless its thread has died', async () => {
-  const outcome = await hunted({ seeds: '2', explain: true, pages: true });
+test('each finding gets an explanation, unless its thread has died', async () => {
+  const outcome = await hunted({ seeds: '2', explain: true });
   expect(outcome.code).toBe(1);
   expect(outcome.out).toContain('no defect: once, first with seed 2');
   expect(outcome.out.match(/^found\/.*\nWhy .*violated/gm)).toEqual([
     'found/greeters-all-are-up.yaml\nWhy was "all are up" violated',
   ]);
-  expect(readdirSync(join(env.INIT_CWD, 'found')).filter((name) => name.endsWith('.html'))).toHaveLength(2);
   expect(textOf('found/journal.ndjson').match(/"seed":\d+/g)).toEqual(['"seed":1']);
 });
 

@@ -1,36 +1,24 @@
 /** A lecture on the command line: the report after `q`, and the commands that read its recording. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { loadSiteRun } from '../../../extensions/web/cli/contents.ts';
 import { withDigest, withoutDigest } from '../../../sim/recording/digest.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
-import { systems } from '../../support/systems/greeters.ts';
+import { CLASS_FILES, crash, PARTS, teachingLine } from './class.ts';
 
 const folder = temporaryFolder();
 const run = (line: string) => sim(line.split(' '), { env: { INIT_CWD: folder } });
 const read = (name: string) => readFileSync(join(folder, name), 'utf8');
 
-const crash = (name: string) => `x\nc\ntype ${name}\nenter\ng\ntype 3s\nenter\n`;
-const mark = (text: string) => `b\ntype ${text}\nenter\n`;
-/** The first crash is harmless, and the second one makes the greeting fail. */
-const CLASS = `${mark('Start')}${crash('greeter-2')}${mark('One | | Why?')}t\n${crash('greeter-1')}${mark('Two')}`;
-
-const teach = (keys: string, file: string) =>
-  run(`few.yaml --at 1s --keys ${keys} --cast a.cast --force --record ${file}.recording`);
+const teach = (keys: string, file: string) => run(teachingLine(keys, file));
 
 let taught: Awaited<ReturnType<typeof run>>;
 
 beforeAll(async () => {
   writeFiles(folder, {
-    'few.yaml': `system: greeters
-nodes: 3
-duration: 4s
-script: { at: 2s, greet: { node: greeter-0, target: 1 } }
-expect: [{ all are up: always }]
-`,
-    class: `version 0.11.0\n${CLASS}q\n`,
+    ...CLASS_FILES,
     back: `version 0.11.0\n${crash('greeter-2')}t\nq\n`,
     old: `version 0.10.0\n${crash('greeter-2')}t\nq\n`,
   });
@@ -97,17 +85,12 @@ describe('replay', () => {
 });
 
 describe('a command that reads one run', () => {
-  const PARTS = 'uses only part 2 (crash greeter-1), and leaves out part 1 (crash greeter-2)';
-
-  test.each([
-    'why class.recording',
-    'diff class.recording',
-    'diff few.yaml class.recording',
-    'export class.recording --mermaid a.mmd',
-    'replay class.recording --submit ana.recording --name Ana',
-  ])('names the parts once: %s', async (line) => {
-    expect((await run(line)).err.split(PARTS)).toHaveLength(2);
-  });
+  test.each(['why class.recording', 'diff class.recording', 'diff few.yaml class.recording'])(
+    'names the parts once: %s',
+    async (line) => {
+      expect((await run(line)).err.split(PARTS)).toHaveLength(2);
+    },
+  );
 
   test('names the parts when the lecture becomes a lesson', async () => {
     writeFiles(folder, { 'b.rec': read('class.recording').replace('\nlecture:', '\nlesson: { title: A }\nlecture:') });
@@ -123,7 +106,7 @@ test('--rewrite names a bookmark whose copies differ, and a replay still shows i
   expect((await run('replay edited.rec --lesson')).out.match(/: Start$/gm)).toHaveLength(1);
 });
 
-test('list and site do not count a lecture as a lesson, unless it has the key lesson', async () => {
+test('list does not count a lecture as a lesson, unless it has the key lesson', async () => {
   const text = read('class.recording');
   const lesson = withDigest(withoutDigest(text).replace('\nlecture:', '\nlesson: { title: Crashes }\nlecture:'));
   writeFiles(folder, { 'course/lessons/a.recording': text, 'course/lessons/b.recording': lesson });
@@ -131,9 +114,4 @@ test('list and site do not count a lecture as a lesson, unless it has the key le
     lectures: [{ file: 'course/lessons/a.recording' }],
     lessons: [{ file: 'course/lessons/b.recording' }],
   });
-  const load = (each: string) => loadSiteRun('a.recording', new TextEncoder().encode(each), systems);
-  expect([text, lesson].map(load)).toMatchObject([
-    { isLecture: true, lesson: null },
-    { isLecture: false, lesson: { title: 'Crashes' } },
-  ]);
 });

@@ -7,7 +7,7 @@ import { beforeAll, expect, test } from 'vitest';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { writeTypes } from '../../../scripts/package-types.mjs';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { LAST_RELEASE } from '../support.ts';
+import { LAST_RELEASE } from '../../support/releases.ts';
 import { listRemoved, readTypeGraph, type TypeGraph } from './type-graph.ts';
 
 const root = join(import.meta.dirname, '../../..');

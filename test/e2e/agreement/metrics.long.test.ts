@@ -10,8 +10,9 @@ import { isWrongResult } from '../../../sim/contract/correct-results.ts';
 import { findCounted, listMetrics, type Metric } from '../../../sim/contract/metric-table.ts';
 import type { Report } from '../../../sim/report/report.ts';
 import { formatQuery, listStatistics } from '../../../sim/scenario/language/measures.ts';
+import { runStudy } from '../../extensions/support/study.ts';
 import { sample } from '../../support/long.ts';
-import { captureWarnings, runOnce, runStudy, toScenario } from '../../support/sim/tools.ts';
+import { captureWarnings, runOnce, toScenario } from '../../support/sim/tools.ts';
 
 const OPERATIONS = {
   supernode: ['find'],

@@ -8,7 +8,8 @@ import { simulate } from '../../../lib/test.ts';
 import { computeStatistics } from '../../../player/view/statistics.ts';
 import { formatWarning } from '../../../sim/contract/advice.ts';
 import { findException, findWarnings, WARNINGS } from '../../../sim/report/warnings/table.ts';
-import { captureWarnings, runOnce, runStudy, toScenario } from '../../support/sim/tools.ts';
+import { runStudy } from '../../extensions/support/study.ts';
+import { captureWarnings, runOnce, toScenario } from '../../support/sim/tools.ts';
 import { WARNED_RUNS } from './warned-runs.ts';
 
 afterAll(stopProcesses);

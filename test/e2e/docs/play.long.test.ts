@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { formatNumber, formatShare } from '../../../sim/base/format.ts';
-import { loaded, tried } from '../../support/sim/play.ts';
+import { tried } from '../../extensions/support/preview.ts';
+import { loaded } from '../../support/sim/play.ts';
 
 const read = (file: string) => readFileSync(file, 'utf8');
 const scenariosIn = (file: string) => [...read(file).matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, text]) => text);

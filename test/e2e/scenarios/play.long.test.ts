@@ -3,8 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
+import { tried } from '../../extensions/support/preview.ts';
 import { eachNth, isFull } from '../../support/long.ts';
-import { delayEvents, loaded, tried } from '../../support/sim/play.ts';
+import { delayEvents, loaded } from '../../support/sim/play.ts';
 
 describe.each(eachNth(3, [...systems.keys()]))('%s', (name) => {
   const text = readFileSync(`scenarios/play/${name}.yaml`, 'utf8');

@@ -5,10 +5,11 @@ import { loadStudy } from '../../../extensions/study/cli/load.ts';
 import { STARTERS } from '../../../loader/starters.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
 import { command, inShell, withShell } from '../../extensions/support/shell.ts';
+import { runStudy } from '../../extensions/support/study.ts';
 import { scenario, systems } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { isFull } from '../../support/long.ts';
-import { runOnce, runStudy } from '../../support/sim/tools.ts';
+import { runOnce } from '../../support/sim/tools.ts';
 import { LAWS } from './starter-laws.ts';
 
 const NAMES = Object.keys(STARTERS);

@@ -7,7 +7,7 @@ import {
 } from '../../../extensions/grading/assignments.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import { LESSON_DRAFTS, SCENARIO } from '../../support/cli/small-course.ts';
-import { plainDraft, recordDraft, withScenario } from '../support/homework.ts';
+import { plainDraft, recordDraft, withScenario } from '../../support/sim/drafts.ts';
 
 const [plain, first, second, extra] = [plainDraft(SCENARIO), ...Object.values(LESSON_DRAFTS)].map((text) =>
   recordDraft(text),

@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { areValuesAllowed, compareLessons, gradeAnswers } from '../../../extensions/grading/grade-answers.ts';
+import {
+  areValuesAllowed,
+  compareLessons,
+  gradeAnswers,
+  scoreAnswers,
+} from '../../../extensions/grading/grade-answers.ts';
+import { initialLessonState, lessonReducer } from '../../../player/lesson/lesson.ts';
 import { NO_PROGRESS } from '../../../sim/recording/lesson/progress.ts';
+import { homework, solveByHand } from '../../support/sim/chord-homework.ts';
 import { EXERCISE, LIST, lessonWith, NOTE, PEERS, THINK, TWO } from '../../support/sim/small-lessons.ts';
 
 describe('grading', () => {
@@ -46,5 +53,22 @@ describe('grading', () => {
   ])('a copy of the lesson with change %# differs in some parts', (from, to, parts) => {
     const copy = lessonWith([LIST.replace(from, to), PEERS.replace(from, to)], `{ ${EXERCISE.replace(from, to)} }`);
     expect(compareLessons(lessonWith([LIST, PEERS], `{ ${EXERCISE} }`), copy)).toEqual(parts);
+  });
+});
+
+describe('a typed answer', () => {
+  const listGrades = (seed: string, answers: Record<string, string[]>) =>
+    gradeAnswers(homework, { ...NO_PROGRESS, seed, answers }).map(({ grade }) => grade);
+
+  it("is graded with the student's own numbers", () => {
+    expect(listGrades('s1', solveByHand('s1'))).toEqual(['first try', 'first try', 'first try']);
+    expect(listGrades('s1', solveByHand('s2'))).toEqual(['wrong', 'wrong', 'wrong']);
+  });
+
+  it('has a second attempt, which the count of first attempts leaves out', () => {
+    const [right] = solveByHand('s1')[0];
+    let state = initialLessonState(homework, { ...NO_PROGRESS, seed: 's1' });
+    for (const text of ['64', right]) state = lessonReducer(homework, state, { kind: 'choose', text });
+    expect(scoreAnswers(gradeAnswers(homework, state.work))).toEqual({ first: 0, right: 1, all: 3 });
   });
 });

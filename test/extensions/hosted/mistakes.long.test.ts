@@ -7,8 +7,8 @@ import { defineSystem, liveProcesses } from '../../../lib/protocol.ts';
 import { runScenario } from '../../../sim/tools/runs/run.ts';
 import { simProcess } from '../../support/cli/as-process.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { writeProgram } from '../../support/cli/write-program.ts';
 import { hasPython } from '../support/languages.ts';
-import { writeProgram } from './javascript/harness.ts';
 
 const folder = temporaryFolder();
 

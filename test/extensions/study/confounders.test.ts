@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { describeConfounders } from '../../../extensions/study/confounders.ts';
 import { chord } from '../../../protocols/chord/index.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { runStudy, toScenario } from '../../support/sim/tools.ts';
+import { toScenario } from '../../support/sim/tools.ts';
+import { runStudy } from '../support/study.ts';
 
 const RING = toScenario(
   chord,

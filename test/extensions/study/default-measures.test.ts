@@ -3,7 +3,8 @@ import { toObservation } from '../../../extensions/study/measures.ts';
 import { buildPanels } from '../../../extensions/study/panels.ts';
 import { listWarnings } from '../../../extensions/study/warnings.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { runOnce, runStudy } from '../../support/sim/tools.ts';
+import { runOnce } from '../../support/sim/tools.ts';
+import { runStudy } from '../support/study.ts';
 
 const supernode = systems.get('supernode');
 

@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { measureValue, shareNamed, toObservation } from '../../../extensions/study/measures.ts';
+import { measureRun, measureValue, shareNamed, toObservation } from '../../../extensions/study/measures.ts';
 import type { System } from '../../../sim/index.ts';
 import { availableMeasures, EXPECTATIONS_MET } from '../../../sim/scenario/language/measures.ts';
+import { testUnknownMeasures } from '../../sim/scenario/recovery/unknown-measures.ts';
 import { inLine } from '../../support/lines-of.ts';
-import { SYSTEMS } from '../../support/load-text.ts';
+import { runText, SYSTEMS } from '../../support/load-text.ts';
 import { HEAD, read } from './studies.ts';
 
 describe('the value of a measure', () => {
@@ -83,3 +84,16 @@ test('each measure of a study has the unit and the description of its metric', (
     new Array(4).fill(undefined),
   );
 });
+
+test.each(['', ' max', ' = 0'])('a metric with a label is the same measure under either name: "timeouts%s"', (end) => {
+  const simulation = runText(
+    '{ system: chord, nodes: 8, duration: 30s, network: { loss: 20% }, workload: [lookup: { rate: 2/s }] }',
+  );
+  const known = availableMeasures(simulation.plan.system);
+  const observe = (name: string) =>
+    toObservation(measureRun(simulation, false), known.get(name) ?? shareNamed(name, known));
+  expect(observe(`timeouts${end}`)).toEqual(observe(`time-outs${end}`));
+  expect(observe(`timeouts${end}`).value).toBeGreaterThan(0);
+});
+
+describe('an unknown measure in a study', () => testUnknownMeasures((name) => String(read(`${HEAD}measure: ${name}`))));

@@ -4,7 +4,8 @@ import { Results } from '../../../extensions/study/results.ts';
 import { listWarnings } from '../../../extensions/study/warnings.ts';
 import { chord } from '../../../protocols/chord/index.ts';
 import { loadText } from '../../support/load-text.ts';
-import { runOnce, runStudy } from '../../support/sim/tools.ts';
+import { runOnce } from '../../support/sim/tools.ts';
+import { runStudy } from '../support/study.ts';
 
 const DEADLINE = 'ideal ring: stable within 8s of 2500ms';
 // The deadline adds a check between the periodic ones, so the measured time depends on its length.

@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { Results } from '../../../extensions/study/results.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { superpeer } from '../../../protocols/superpeer/index.ts';
-import { runStudy, toScenario } from '../../support/sim/tools.ts';
+import { toScenario } from '../../support/sim/tools.ts';
+import { runStudy } from '../support/study.ts';
 import { studyWith } from './studies.ts';
 import { resultsOf } from './study-results.ts';
 

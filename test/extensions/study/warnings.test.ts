@@ -4,7 +4,8 @@ import { buildPanels } from '../../../extensions/study/panels.ts';
 import { listWarnings } from '../../../extensions/study/warnings.ts';
 import { chord } from '../../../protocols/chord/index.ts';
 import { gossip } from '../../../protocols/gossip/index.ts';
-import { runStudy, toScenario } from '../../support/sim/tools.ts';
+import { toScenario } from '../../support/sim/tools.ts';
+import { runStudy } from '../support/study.ts';
 import { resultsOf } from './study-results.ts';
 
 const RING = toScenario(chord, 'nodes: 5, duration: 15s, workload: { lookup: { rate: 3/s, until: 10s } }');

@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { type PreviewResult, runPreview } from '../../../extensions/web/preview.ts';
+import { Player } from '../../../player/playback/player.ts';
 import type { Injection } from '../../../player/playback/timeline.ts';
 import { BEATS, crashOf, GREETINGS, playerOf, QUIET } from '../../player/open.ts';
 import { loadText } from '../../support/load-text.ts';
+import { loaded } from '../../support/sim/play.ts';
+import { tried } from '../support/preview.ts';
 
 const CRASH: Injection = {
   afterEvent: 8,
@@ -83,4 +86,24 @@ describe('a trial', () => {
   it('fails if the system breaks a rule', () => {
     expect(() => tried(QUIET.replace('1h', '1s, breaksAtBeat: 1'))).toThrow(/greeter-0/);
   });
+});
+
+it('a trial with changes by hand is the run of their branch', () => {
+  const text = `system: chord
+duration: 30s
+nodes: 8
+config: { successors: 1, replicas: 1, stabilize: 5s, fixFingers: 5s }
+workload: { lookup: { rate: 2/s } }
+`;
+  const player = new Player(loaded(text).plan);
+  player.forward(10_000_000, 100_000);
+  player.inject(
+    { kind: 'crash', who: [{ kind: 'name', name: 'n3' }], restartAfterUs: null, guard: false },
+    'crash',
+    {},
+  );
+  player.forward(Infinity, 100_000);
+  const { fingerprint, live } = tried(text, [], player.timeline.injections);
+  expect(fingerprint).toEqual(player.simulation.fingerprint);
+  expect(live).toBe(7);
 });

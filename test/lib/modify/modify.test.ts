@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { originalOf } from '../../../extensions/live/originals.ts';
 import { modify, planOf } from '../../../lib/index.ts';
 import { CHORD_RULES } from '../../../lib/modify/changes.ts';
 import * as systems from '../../../lib/systems.ts';
@@ -31,10 +30,6 @@ describe.each(Object.entries(systems))('%s', (_, system) => {
 
   test('has a text for a note of a new kind', () => {
     expect(modify(system, { name }).describe.note({ kind: 'sawIt', from: 3 })).toBe('sawIt {"from":3}');
-  });
-
-  test('keeps the routes of its live network', () => {
-    expect(originalOf(modify(system, { name }))).toBe(originalOf(system));
   });
 });
 

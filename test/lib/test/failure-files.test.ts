@@ -1,6 +1,6 @@
-import { readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { FailureFiles } from '../../../lib/test/failure-files.ts';
 import { identifyTest } from '../../../lib/test/runner.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
@@ -9,7 +9,6 @@ const root = temporaryFolder();
 const list = (folder: string) => readdirSync(join(root, folder, '__failures__')).sort();
 const filesOf = (file: string, title: string, fullName?: string) =>
   new FailureFiles({ filePath: join(root, file), fullName }, title);
-/** An invalid scenario gets no HTML file, which would take seconds. */
 const fail = (files: FailureFiles) => files.write('system: unknown', 'unknown');
 
 test.each([
@@ -37,9 +36,20 @@ test("a pass removes the file of an earlier version, but not the user's", async 
   expect(list('old')).toEqual(['ring-kept.yaml']);
 });
 
-test('without the module of the system, a command for the HTML file is offered', async () => {
-  const lines = await fail(filesOf('module/a.ts', 'ring'));
-  expect(lines[1]).toMatch(/ page .*ring\.yaml.* --out .*ring\.html.* --systems MODULE$/);
+describe('without extensions', () => {
+  const text = 'system: chord\nnodes: 2\nduration: 1s\n';
+
+  test('a failure has its scenario, no HTML file, and the command for the terminal', async () => {
+    const lines = await filesOf('plain/a.ts', 'ring').write(text, 'chord');
+    expect(list('plain')).toEqual(['ring.yaml']);
+    expect(readFileSync(join(root, 'plain/__failures__/ring.yaml'), 'utf8')).toContain(text);
+    expect(lines).toEqual([expect.stringMatching(/^To see it in the terminal: .*plain\/__failures__\/ring\.yaml\W?$/)]);
+  });
+
+  test('no command is offered for a violation that the scenario does not show', async () => {
+    expect(await filesOf('hidden/a.ts', 'ring').write(text, 'chord', { event: 1, us: 0, fingerprint: '' })).toEqual([]);
+    expect(list('hidden')).toEqual(['ring.yaml']);
+  });
 });
 
 for (const suffix of ['', ' (2)'])

@@ -1,11 +1,8 @@
-import { existsSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import { search } from '../../../lib/index.ts';
-import { chord } from '../../../lib/systems.ts';
 import { nextTurn } from '../../../lib/test/next-turn.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { runFuzz } from '../../support/fuzz.ts';
-import { isLong } from '../../support/long.ts';
 import { copies } from '../../support/systems/copies.ts';
 
 const folder = temporaryFolder();
@@ -29,12 +26,4 @@ test.each([
 test('under fake timers, `search` ends', async () => {
   vi.useFakeTimers();
   expect(await search(copies, { nodes: 2 }, { runs: 2 })).toMatchObject({ runs: 2 });
-});
-
-test.runIf(isLong)('under fake timers, a failing `fuzz` of a built-in system writes its HTML file', async () => {
-  vi.useFakeTimers();
-  const options = { nodes: [3, 4], config: { idBits: 8 }, faults: ['crash'], duration: '10s', within: '1s', runs: 5 };
-  const { failure } = await runFuzz(chord, { ...options, eventually: ['ideal ring'] }, folder);
-  expect(failure).toContain('To open it in a browser');
-  expect(existsSync(`${folder}/__failures__/test.html`)).toBe(true);
 });

@@ -2,7 +2,7 @@
  * Small projects, and what their first file prints in tsx, or in Node if it is JavaScript. Peerscope has three loaders:
  * for `hosted` code, for the module of a user's `own` systems, and for that module in a web `page`.
  */
-import type { Files } from '../../extensions/hosted/javascript/harness.ts';
+import type { Files } from '../../support/cli/write-program.ts';
 
 export type Loader = 'hosted' | 'own' | 'page';
 

@@ -1,9 +1,5 @@
 import { expect, test } from 'vitest';
 import { removeTypes } from '../../../loader/typescript/strip-types.ts';
-import { runProgram, writeProgram } from '../../extensions/hosted/javascript/harness.ts';
-import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-
-const folder = temporaryFolder();
 
 test.each([
   ['namespace A { export const x: number = 1 }', 'A.x', '1'],
@@ -11,9 +7,9 @@ test.each([
   ['namespace A { export const x = 1 }\nnamespace A { export const y = x + 1 }', 'A.y', '2'],
   ['class A {}\nnamespace A { export const x = 3 }', 'A.x', '3'],
   ['namespace A { export type T = number }\nconst x: A.T = 5;', 'typeof A + x', 'undefined5'],
-])('the namespace of %j has its values', (code, expression, printed) => {
-  const file = writeProgram(folder, { 'main.ts': `${code}\nconsole.log(String(${expression}));` });
-  expect(runProgram(file).lines).toEqual([printed]);
+])('the namespace of %j has its values', async (code, expression, printed) => {
+  const script = removeTypes(`${code}\nexport default String(${expression});`);
+  expect((await import(`data:text/javascript,${encodeURIComponent(script)}`)).default).toBe(printed);
 });
 
 test('the statements of a file with a namespace keep their lines', () => {

@@ -1,76 +1,12 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { Translator } from '../../../extensions/web/browser/language/translator.ts';
-import { BEATS, crashOf, GREETINGS, open, QUIET } from '../open.ts';
+import { crashOf, GREETINGS, open } from '../open.ts';
 import { compareWith, differenceAfterCrash } from './compared.ts';
-
-const listTexts = ({ summary }) => summary.map(({ text }) => text);
-const RESTART = `${QUIET}faults: [{ at: 5s, restart: greeter-1 }]\n`;
-const UP = 'expect: [all are up: sometimes]\n';
-
-/** Each has the scenario, the second and the victim of a crash, and the sentences that the scenario's text implies. */
-const CASES: readonly (readonly [string, string, number, string, readonly string[]])[] = [
-  [
-    'a verdict that changes',
-    `${GREETINGS}expect: [greetings in vain: { at most: 30% }, greetings correct: { at least: 60% }]\n`,
-    1.5,
-    'greeter-2',
-    ['Only branch 1 fails "greetings in vain: at most 30%" and 1 more.'],
-  ],
-  [
-    'a failure of both runs',
-    `${GREETINGS}expect: [all are up: always]\n`,
-    7,
-    'greeter-1',
-    ['Both runs fail "all are up: always".', 'In branch 1, "all are up" breaks at 7s, and stays broken.'],
-  ],
-  [
-    'a repair',
-    RESTART + UP,
-    2,
-    'greeter-1',
-    ['Both runs meet all expectations.', 'In branch 1, "all are up" breaks at 2s, and holds again 3s later.'],
-  ],
-  [
-    "a repair that the scenario's own fault delays",
-    `${QUIET}faults: [{ at: 3s, crash: greeter-2 }, { at: 5s, restart: greeter-1 }, { at: 6s, restart: greeter-2 }]\n${UP}`,
-    2,
-    'greeter-1',
-    ['In branch 1, "all are up" breaks at 2s. It later breaks in the trunk too, so the repair has no time of its own.'],
-  ],
-  [
-    'a metric',
-    `${GREETINGS}measure: { metrics: [round trip] }\n`,
-    1.5,
-    'greeter-2',
-    ['The metric "round trip" is 60ms in branch 1, and 70ms in the trunk.'],
-  ],
-  ['no effect', QUIET, 1, 'greeter-2', ['No metric differs.']],
-  [
-    'chance',
-    BEATS.replace('1000s', '5s').replace('20ms', '20ms, loss: 10%'),
-    2.5,
-    'greeter-1',
-    ['Some differences may be due to chance (random network).'],
-  ],
-];
+import { CASES, listTexts, RESTART, UP } from './summary-cases.ts';
 
 describe.each(CASES)('the summary of %s', (_, text, seconds, victim, sentences) => {
   const summarize = () => listTexts(differenceAfterCrash(open(text), seconds, victim));
 
   it('says so', () => expect(summarize()).toEqual(expect.arrayContaining(sentences)));
-
-  it.each(['es', 'pt'])('has a translation into %s', (code) => {
-    const translator = new Translator(
-      code,
-      JSON.parse(readFileSync(`extensions/web/browser/language/${code}.json`, 'utf8')),
-    );
-    expect(
-      summarize().filter((each) =>
-        /\b(the|in|and|runs|differs)\b/.test(translator.translateRun(each).replace(/".*"|«.*»/, '')),
-      ),
-    ).toEqual([]);
-  });
 });
 
 it('does not blame the change for a property that is false in both runs', () => {

@@ -1,12 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { gradeAnswers, scoreAnswers } from '../../../extensions/grading/grade-answers.ts';
-import { parseDraftAnswer, toDraftAnswer } from '../../../extensions/web/authoring/draft-answer.ts';
 import { createInstance } from '../../../player/lesson/instance.ts';
 import {
   initialLessonState,
   type LessonAction,
   lessonPanel,
   lessonReducer,
+  questionAt,
   refusalReason,
   withStudentSeed,
 } from '../../../player/lesson/lesson.ts';
@@ -17,8 +16,10 @@ import { isLong } from '../../support/long.ts';
 import { HOMEWORK, homework, solveByHand } from '../../support/sim/chord-homework.ts';
 import { draftOf, LIST, lessonWith } from '../../support/sim/small-lessons.ts';
 
-const grades = (seed: string, answers: Record<string, string[]>) =>
-  gradeAnswers(homework, { ...NO_PROGRESS, seed, answers }).map(({ grade }) => grade);
+const listFeedback = (seed: string, answers: Record<string, string[]>) =>
+  Object.keys(answers).map(
+    (stop) => questionAt(homework, { ...NO_PROGRESS, seed, answers }, Number(stop))?.feedback?.kind,
+  );
 const [owner] = homework.stops.map(({ answer }) => answer as TypedAnswer);
 const instanceIn = (system: string, answer: TypedAnswer) =>
   createInstance(answer, '1', { system: systems.get(system) as never, engine: HOMEWORK.engine });
@@ -26,11 +27,11 @@ const instanceIn = (system: string, answer: TypedAnswer) =>
 describe('the answer of the run', () => {
   test.runIf(isLong)('is that of the definitions, for each seed', () => {
     for (let seed = 0; seed < 30; seed++)
-      expect(grades(`s${seed}`, solveByHand(`s${seed}`)), `s${seed}`).toEqual(Array(3).fill('first try'));
+      expect(listFeedback(`s${seed}`, solveByHand(`s${seed}`)), `s${seed}`).toEqual(Array(3).fill('right'));
   });
 
   test("is not another student's", () => {
-    expect(grades('s1', solveByHand('s2'))).toEqual(['wrong', 'wrong', 'wrong']);
+    expect(listFeedback('s1', solveByHand('s2'))).toEqual(['again', 'again', 'again']);
   });
 
   test('may be a metric', () => {
@@ -69,11 +70,6 @@ describe('a student', () => {
     expect(lessonPanel(homework, state).question?.feedback).toMatchObject({ kind: 'shown', answer: right });
   });
 
-  test('has a second attempt, which the count of first attempts leaves out', () => {
-    const { work } = stateAfter(type('64'), type(right));
-    expect(scoreAnswers(gradeAnswers(homework, work))).toEqual({ first: 0, right: 1, all: 3 });
-  });
-
   test('gets other numbers after starting again', () => {
     const text = (state: typeof start) => lessonPanel(homework, state).question?.text;
     expect(text(stateAfter({ kind: 'again' }))).not.toBe(text(start));
@@ -104,9 +100,4 @@ test.each([
   ['ask: A?, answer: { kind: number, scenario: s, metric: m, draw: { a: { min: 1, max: 2, count: 3 } } }', /enough/],
 ])('refuses the step %s', (step, message) => {
   expect(() => draftOf(`moments: [ { bookmark: A, ${step} } ]`)).toThrow(message);
-});
-
-test("the author's form keeps a typed answer as it is", () => {
-  const answers = homework.stops.flatMap(({ answer }) => answer ?? []);
-  expect(answers.map((answer) => parseDraftAnswer(toDraftAnswer(answer)))).toEqual(answers);
 });

@@ -2,10 +2,11 @@
  * A recovery time must not be 0 while clients suffer. Each server meets all faults that take it away
  * from the others, and the oracle is what its clients see: bad results, or a wait for a timeout.
  */
+
 import { describe, expect, test } from 'vitest';
-import { measureRun } from '../../../extensions/study/measures.ts';
 import { runText } from '../../support/load-text.ts';
 import { isFull } from '../../support/long.ts';
+import { readMetric } from '../../support/sim/metrics.ts';
 import { HEALTHY, measure } from './runs.ts';
 
 /**
@@ -56,7 +57,7 @@ describe.each(Object.entries(DEPENDENCIES))('%s', (system, servers) => {
         isGood: plan.system.judge.verdicts[judgement?.verdict]?.good === true,
         us: (endUs ?? Infinity) - startUs,
       }));
-    return { timeUs: measureRun(simulation, false).values['convergence time'], operations };
+    return { timeUs: readMetric(simulation, 'convergence time'), operations };
   }
 
   const slowestUs = Math.max(...run([]).operations.map(({ us }) => us));

@@ -1,7 +1,9 @@
 /** A small healthy scenario of each system with a fault that it repairs, and its metrics as a study reads them. */
 
-import { measureRun } from '../../../extensions/study/measures.ts';
 import type { Metric } from '../../../sim/contract/metric-table.ts';
+import { collectStatistics } from '../../../sim/report/metrics/statistics.ts';
+import { measureMetric } from '../../../sim/report/metrics/value.ts';
+import { findWarnings } from '../../../sim/report/warnings/table.ts';
 import { runText } from '../../support/load-text.ts';
 
 export const FAULT_AT = '12s';
@@ -62,11 +64,16 @@ export function measure(
     config: { ...HEALTHY[system].config, ...(changes.config as object) },
     measure: { metrics: metrics.map(({ name }) => name) },
   };
-  const { values, unended = [], warnings = [] } = measureRun(runText(JSON.stringify(scenario)), false);
-  const read = (name: string): Reading => ({
-    value: unended.includes(name) ? Infinity : (values[name] ?? values[`${name} mean`]),
-    isWarned: warnings.some((warning) => warning.kind !== 'fixed phase' && warning.metrics?.includes(name)),
-  });
+  const simulation = runText(JSON.stringify(scenario));
+  const statistics = collectStatistics(simulation);
+  const warnings = findWarnings(simulation, 'study', { statistics, isRead: () => true });
+  const read = (name: string): Reading => {
+    const { value, isUnended } = measureMetric(simulation, statistics, name, null);
+    return {
+      value: isUnended ? Infinity : (value ?? undefined),
+      isWarned: warnings.some((warning) => warning.kind !== 'fixed phase' && warning.metrics?.includes(name)),
+    };
+  };
   return Object.fromEntries(metrics.map(({ name }) => [name, read(name)]));
 }
 

@@ -17,7 +17,8 @@ const { ringRun } = await import('./loads/timers.ts');
 const { EFFECT_LOADS, effectRun } = await import('./loads/effects.ts');
 const { SECOND } = await import('../../../sim/index.ts');
 const { systems } = await import('../../../protocols/registry.ts');
-const { problemsOf, run } = await import('../../e2e/scenarios/sweep.ts');
+const { reportOf } = await import('../../../sim/report/report.ts');
+const { loadText, runText } = await import('../../support/load-text.ts');
 
 /** What of a simulation is needed here; the loads have types of their own. */
 interface Run {
@@ -115,11 +116,13 @@ test.each([...systems.keys()])('%s: an event costs no more in a longer run, with
   expect(RUNS, 'add a run for this system').toHaveProperty(system);
   const text = readFileSync(join(import.meta.dirname, '../../e2e/scenarios/testdata/metrics', RUNS[system]), 'utf8');
   // The schema of the system is made only once.
-  problemsOf(text);
+  loadText(text);
   const [short, long] = ['2m', '8m'].map((duration) => {
     let events = 0;
     const work = counter.count(() => {
-      ({ events } = run(text.replace(/^duration: .*$/m, `duration: ${duration}`)).simulation);
+      const simulation = runText(text.replace(/^duration: .*$/m, `duration: ${duration}`));
+      reportOf(simulation, { title: '', file: 'a.yaml', overrides: [], transcript: { answers: 'all', only: [] } });
+      ({ events } = simulation);
     });
     return { ...work, events };
   });

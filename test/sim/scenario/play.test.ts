@@ -1,10 +1,11 @@
 /** `play:` in a small system: what it becomes, and each mistake in it. */
+
 import { describe, expect, test } from 'vitest';
-import { Player } from '../../../player/playback/player.ts';
+import { Simulation } from '../../../sim/index.ts';
 import { problemText } from '../../../sim/scenario/errors/problem.ts';
 import { type LoadOptions, loadScenario } from '../../../sim/scenario/load.ts';
 import { type Control, moveControl, resetControls } from '../../../sim/scenario/play.ts';
-import { loaded, tried } from '../../support/sim/play.ts';
+import { loaded } from '../../support/sim/play.ts';
 import { systems } from '../../support/systems/echo-system.ts';
 
 const load = (play: string, options: Partial<LoadOptions> = {}) =>
@@ -238,18 +239,24 @@ const TEXT = `${PLAIN}play:
 
 const positionsWith = (overrides: readonly string[]) => loaded(TEXT, overrides).play.controls.map(({ at }) => at);
 
+function fingerprintOf(text: string, overrides: readonly string[]): string {
+  const simulation = new Simulation(loaded(text, overrides).plan);
+  simulation.run();
+  return simulation.fingerprint;
+}
+
 describe('controls', () => {
   const { play } = loaded(TEXT);
   const [checks, copies] = [0, 1];
 
   test('do not change the run', () => {
-    expect(tried(TEXT, []).fingerprint).toBe(tried(PLAIN, []).fingerprint);
+    expect(fingerprintOf(TEXT, [])).toBe(fingerprintOf(PLAIN, []));
   });
 
   test('set all their settings, as --set does', () => {
     const overrides = moveControl(['seed=2'], play, checks, 0);
     expect(overrides).toEqual(['seed=2', 'config.stabilize=1s', 'config.fixFingers=1s']);
-    expect(tried(TEXT, overrides).fingerprint).toBe(tried(PLAIN.replaceAll('5s', '1s'), ['seed=2']).fingerprint);
+    expect(fingerprintOf(TEXT, overrides)).toBe(fingerprintOf(PLAIN.replaceAll('5s', '1s'), ['seed=2']));
   });
 
   test('leave nothing of an earlier position', () => {
@@ -274,20 +281,6 @@ describe('controls', () => {
     const text = TEXT.replace(', config.successors: 2', '').replace('successors: 1', 'successors: 2');
     expect(() => loaded(text, ['config.successors=1'])).not.toThrow();
   });
-});
-
-test('a trial with changes by hand is the run of their branch', () => {
-  const player = new Player(loaded(TEXT).plan);
-  player.forward(10_000_000, 100_000);
-  player.inject(
-    { kind: 'crash', who: [{ kind: 'name', name: 'n3' }], restartAfterUs: null, guard: false },
-    'crash',
-    {},
-  );
-  player.forward(Infinity, 100_000);
-  const { fingerprint, live } = tried(TEXT, [], player.timeline.injections);
-  expect(fingerprint).toEqual(player.simulation.fingerprint);
-  expect(live).toBe(7);
 });
 
 test('an error in the `play` section of a scenario has its location', () => {

@@ -1,5 +1,5 @@
 /** For what a test cannot bring about on a real machine: a busy mount point, a small heap, a wait of ten seconds. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+import fs, { mkdirSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
@@ -51,4 +51,14 @@ export function messageOf(act: () => unknown): string | null {
   } catch (error) {
     return (error as Error).message;
   }
+}
+
+/** The disk is full after this number of lines of a file. */
+export function fillDiskAfter(lines: number): void {
+  let isFull = false;
+  replace(fs, 'writeSync', (real) => (descriptor: number, data: Buffer) => {
+    if (isFull) failing('ENOSPC')();
+    isFull = true;
+    return real(descriptor, `${data.toString().split('\n').slice(0, lines).join('\n')}\n`);
+  });
 }

@@ -1,6 +1,4 @@
 import { parse, stringify } from 'yaml';
-import { type PreviewResult, runPreview } from '../../../extensions/web/preview.ts';
-import type { Injection } from '../../../player/playback/timeline.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
 
@@ -9,16 +7,6 @@ export function loaded(text: string, overrides: readonly string[] = []) {
   if (!result.ok) throw new Error(formatProblems(result.problems));
   const { plan, scenario } = result;
   return { plan, scenario, play: scenario.play ?? { controls: [], show: [], challenges: [] } };
-}
-
-export function tried(
-  text: string,
-  overrides: readonly string[],
-  injections: readonly Injection[] = [],
-): PreviewResult {
-  const { plan, play } = loaded(text, overrides);
-  const steps = runPreview(plan, injections, play.show);
-  for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
 }
 
 /** The scenario with later faults, churn and steps, which then meet the periodic timers at another point. */

@@ -51,3 +51,17 @@ config: { t1: 10s, t2: 1s, t3: 1s }
 workload: [ { whoHas: { rate: 1/s, from: 2s } } ]
 ${SMALL_RUN}`,
 };
+
+/** At 4.3 s, messages are in flight. The last lookup comes too soon after the join, and is wrong. */
+export const JOINING = `title: A peer joins
+system: chord
+duration: 100s
+config: { idBits: 6, ids: [2, 10, 18, 26, 34, 42, 50, 58], successors: 2, stabilize: 20s, fixFingers: 20s }
+network: { latency: 100ms }
+script:
+  - { at: 4s, lookup: { node: '10', key: 55 } }
+  - { at: 4.05s, lookup: { node: '2', key: 45 } }
+  - { at: 30s, join: { id: 46, via: '42' } }
+  - { at: 33s, lookup: { node: '2', key: 45 } }
+expect: [ at least one ring: always ]
+`;

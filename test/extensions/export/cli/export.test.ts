@@ -6,8 +6,8 @@ import { customGreeters } from '../../../cli/custom-greeters.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { needs } from '../../../support/needs.ts';
+import { plainDraft, recordDraft } from '../../../support/sim/drafts.ts';
 import { greeter, greeters } from '../../../support/systems/greeters.ts';
-import { plainDraft, recordDraft } from '../../support/homework.ts';
 import { answerTo, compareTranscript, sim } from '../../support/shell.ts';
 
 const env = { INIT_CWD: temporaryFolder() };

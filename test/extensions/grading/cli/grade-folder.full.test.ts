@@ -6,7 +6,8 @@ import { systems } from '../../../../protocols/registry.ts';
 import { simProcess } from '../../../support/cli/as-process.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
-import { linkTo, plainDraft, recordDraft, submissionText, toBytes, withScenario } from '../../support/homework.ts';
+import { plainDraft, recordDraft, submissionText, toBytes, withScenario } from '../../../support/sim/drafts.ts';
+import { linkTo } from '../../support/homework.ts';
 
 const folder = temporaryFolder();
 const ring = recordDraft(plainDraft('system: chord\nduration: 1s\nnodes: 3\n'), systems);

@@ -6,15 +6,8 @@ import { recordingText } from '../../../../sim/recording/write.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { claim, LESSON_DRAFTS, SCENARIO } from '../../../support/cli/small-course.ts';
-import {
-  linkTo,
-  plainDraft,
-  recordDraft,
-  submissionText,
-  withScenario,
-  workText,
-  zipOf,
-} from '../../support/homework.ts';
+import { plainDraft, recordDraft, submissionText, withScenario } from '../../../support/sim/drafts.ts';
+import { linkTo, workText, zipOf } from '../../support/homework.ts';
 import { compareTranscript, sim } from '../../support/shell.ts';
 
 const folder = temporaryFolder();

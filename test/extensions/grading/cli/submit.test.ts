@@ -9,7 +9,7 @@ import { recordingText } from '../../../../sim/recording/write.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { CRASH, claim, draft, LESSON_DRAFTS, PLAY, SCENARIO } from '../../../support/cli/small-course.ts';
-import { plainDraft, recordDraft } from '../../support/homework.ts';
+import { plainDraft, recordDraft } from '../../../support/sim/drafts.ts';
 import { compareTranscript, sim, withShell } from '../../support/shell.ts';
 
 const folder = temporaryFolder();

@@ -6,8 +6,9 @@ import { systems as shipped } from '../../../../protocols/registry.ts';
 import type { Recording } from '../../../../sim/recording/recording.ts';
 import { recordingText } from '../../../../sim/recording/write.ts';
 import { CRASH, claim, LESSON_DRAFTS, PLAY, SCENARIO } from '../../../support/cli/small-course.ts';
+import { plainDraft, recordDraft, submissionText, toBytes, withScenario } from '../../../support/sim/drafts.ts';
 import { systems } from '../../../support/systems/greeters.ts';
-import { plainDraft, recordDraft, submissionText, toBytes, withScenario, workText } from '../../support/homework.ts';
+import { workText } from '../../support/homework.ts';
 
 const record = (scenario: string, more = '', moments = '[]') => recordDraft(plainDraft(scenario, more, moments));
 const scenarioOf = (text: string) => ({ scenario: { file: 'a.yaml', text }, seed: null, overrides: [] });

@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { loadScript } from '../../../../extensions/hosted/javascript/index.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { runInNode, runProgram, type Transcript, writeProgram } from './harness.ts';
+import { writeProgram } from '../../../support/cli/write-program.ts';
+import { runInNode, runProgram, type Transcript } from './harness.ts';
 
 const root = temporaryFolder();
 const run = (source: string) => runProgram(writeProgram(root, source));

@@ -1,7 +1,8 @@
 // How a process ends: uncaught errors, unhandled rejections, endless loops.
 import { describe, expect, test } from 'vitest';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { type Files, runProgram, writeProgram } from './harness.ts';
+import { type Files, writeProgram } from '../../../support/cli/write-program.ts';
+import { runProgram } from './harness.ts';
 
 const root = temporaryFolder();
 const run = (source: string | Files) => runProgram(writeProgram(root, source));

@@ -1,20 +1,7 @@
 /** Runs programs step by step, without the engine. */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
-import { join } from 'node:path';
 import { loadScript } from '../../../../extensions/hosted/javascript/index.ts';
 import type { Exit, Program } from '../../../../extensions/hosted/program.ts';
-import { writeFiles } from '../../../support/cli/outside.ts';
-
-export type Files = Readonly<Record<string, string>>;
-
-/** @returns the path of the first file. A text alone is `main.js`. */
-export function writeProgram(root: string, source: string | Files): string {
-  const files = typeof source === 'string' ? { 'main.js': source } : source;
-  const folder = mkdtempSync(join(root, 'program-'));
-  writeFiles(folder, files);
-  return join(folder, Object.keys(files)[0]);
-}
 
 export interface Transcript {
   readonly lines: string[];

@@ -1,6 +1,7 @@
 /** Forms of modules. Each first file exports `result`; Node says which value is right. */
 import { pathToFileURL } from 'node:url';
-import { type Files, runInNode, writeProgram } from './harness.ts';
+import { type Files, writeProgram } from '../../../support/cli/write-program.ts';
+import { runInNode } from './harness.ts';
 
 /** `attempt` gives a value, or the type of the error. `log` is shared by the files of a form. */
 const HELPERS = `export const log = [];

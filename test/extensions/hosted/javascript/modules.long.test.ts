@@ -5,7 +5,8 @@ import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { loadScript } from '../../../../extensions/hosted/javascript/index.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { type Files, runProgram, writeProgram } from './harness.ts';
+import { type Files, writeProgram } from '../../../support/cli/write-program.ts';
+import { runProgram } from './harness.ts';
 import { evaluateInNode, modules, PORTABLE_FORMS, REALM_FORMS } from './module-forms.ts';
 
 const root = temporaryFolder();

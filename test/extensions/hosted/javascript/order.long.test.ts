@@ -2,8 +2,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { writeProgram } from '../../../support/cli/write-program.ts';
 import { runs } from '../../../support/long.ts';
-import { runInNode, runProgram, writeProgram } from './harness.ts';
+import { runInNode, runProgram } from './harness.ts';
 
 const root = temporaryFolder();
 

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { loadScript } from '../../../../extensions/hosted/javascript/index.ts';
 import { ProgramError } from '../../../../extensions/hosted/program.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { type Files, runProgram, writeProgram } from './harness.ts';
+import { type Files, writeProgram } from '../../../support/cli/write-program.ts';
+import { runProgram } from './harness.ts';
 
 const root = temporaryFolder();
 const load = (source: string | Files, args: string[] = []) => loadScript(writeProgram(root, source), args);

@@ -2,7 +2,8 @@
 import vm from 'node:vm';
 import { afterEach, expect, test, vi } from 'vitest';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { runProgram, writeProgram } from './harness.ts';
+import { writeProgram } from '../../../support/cli/write-program.ts';
+import { runProgram } from './harness.ts';
 
 const root = temporaryFolder();
 afterEach(() => void vi.restoreAllMocks());

@@ -3,7 +3,7 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { splitWords } from '../../../../scripts/quoted-outputs.ts';
+import { splitWords } from '../../../../scripts/split-words.ts';
 import { eventually } from '../../../support/eventually.ts';
 import { root } from '../../../support/repository.ts';
 import { hasGo, hasPython, writeProject } from '../../support/languages.ts';

@@ -8,7 +8,7 @@ import { loadStudy } from '../../../../extensions/study/cli/load.ts';
 import { Results } from '../../../../extensions/study/results.ts';
 import { type Setting, temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { isLong } from '../../../support/long.ts';
-import { inShell, sim } from '../../support/shell.ts';
+import { compareTranscript, inShell, sim } from '../../support/shell.ts';
 
 const env = { npm_lifecycle_event: 'sim', INIT_CWD: temporaryFolder() };
 
@@ -88,3 +88,5 @@ describe.runIf(isLong)('a merge with missing runs', () => {
     expect((await sim(['study', 'merge', 'first', '--out', 'second'], { env })).out).toContain('1 run is missing:');
   });
 });
+
+test('the help of `study merge`', () => compareTranscript(`${import.meta.dirname}/testdata/merge-help.txt`));

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { executablePath } from '../../../../scripts/browser.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { scenariosFor } from '../../../support/shipped.ts';
+import { JOINING } from '../../../support/ui/scenarios.ts';
 import {
   closeTabs,
   eventOf,
@@ -20,7 +21,6 @@ import {
   written,
   writtenFromText,
 } from '../../support/browser.ts';
-import { JOINING } from './states.ts';
 
 /** Runs in the page: two workers take the scenarios in turn. */
 const endsInBrowser = `async (runs) => {

@@ -26,3 +26,11 @@ test("a bug of a system is no mistake in a user's folder", () => {
   const reading = { folder: ownFolder('bug', env), env, errors: [] };
   expect(() => ownRuns(reading, broken)).toThrow('error BUG');
 });
+
+test('a site has a draft as a lecture', () => {
+  const text = 'system: greeters\nnodes: 2\nduration: 3s\n';
+  const draft = 'peerscope-recording: 1\nlecture: {}\nmoments: [{ bookmark: One, at: 1s }]\n';
+  writeFiles(folder, { 'drafts/a.recording': draft, 'drafts/a.yaml': text });
+  const runs = ownRuns({ folder: ownFolder('drafts', env), env, errors: [] }, systems);
+  expect(runs.get('a.recording')).toMatchObject({ isLecture: true, run: { scenario: { text } } });
+});

@@ -7,7 +7,7 @@ import { resolve } from '../../../../loader/typescript/hooks.ts';
 import { resolveTypeScriptImport } from '../../../../loader/typescript/resolve.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
-import { writeProgram } from '../../hosted/javascript/harness.ts';
+import { writeProgram } from '../../../support/cli/write-program.ts';
 import { evaluateInNode, PORTABLE_FORMS } from '../../hosted/javascript/module-forms.ts';
 
 const folder = temporaryFolder();

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
 import { copiedFolder } from '../../../cli/transcript.ts';
-import { JOINING } from '../../../extensions/web/browser/states.ts';
 import { sim } from '../../../support/cli/fake-shell.ts';
+import { JOINING } from '../../../support/ui/scenarios.ts';
 
 test('a leaver is not called a newcomer, and its cause is found far into a run', async () => {
   const { out } = await sim(['why', 'chord-churn', '1586', '--seconds', '1000'], { systems });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Simulation } from '../../../../sim/index.ts';
-import keptByRelease from '../../../compatibility/testdata/kept-notes.json' with { type: 'json' };
 import { loadText } from '../../../support/load-text.ts';
+import keptByRelease from './testdata/kept-notes.json' with { type: 'json' };
 
 const listKept = ({ reactions }: Simulation) =>
   reactions.kept.map(

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { measureRun } from '../../../../extensions/study/measures.ts';
 import { runText } from '../../../support/load-text.ts';
+import { readMetric } from '../../../support/sim/metrics.ts';
 import { collectWarnings } from '../../../support/sim/warnings.ts';
 
 function read(metric: string, keys: string) {
   const simulation = runText(`{ ${keys}, measure: { metrics: ${metric} } }`);
-  return { value: measureRun(simulation, false).values[metric], warnings: collectWarnings(simulation).join('\n') };
+  return { value: readMetric(simulation, metric), warnings: collectWarnings(simulation).join('\n') };
 }
 
 const ring = (loss: string) => `system: chord, nodes: 4, duration: 90s, faults: { at: 5s, crash: n1 },

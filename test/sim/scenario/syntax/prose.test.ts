@@ -71,7 +71,7 @@ describe('a warning', () => {
   });
 
   test.runIf(isLong)('is given for no shipped file and no file of an earlier release', () => {
-    const files = ['scenarios', 'docs', 'cli', 'bench', 'test/compatibility/old'].flatMap((folder) =>
+    const files = ['scenarios', 'docs', 'cli', 'extensions', 'bench', 'test/compatibility/old'].flatMap((folder) =>
       readdirSync(folder, { recursive: true }).map((name) => join(folder, String(name))),
     );
     const written = files.filter((file) => /\.(yaml|recording)$/.test(file) && !file.includes('node_modules'));

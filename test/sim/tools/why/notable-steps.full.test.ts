@@ -5,7 +5,9 @@ import { formatSteps } from '../../../../sim/tools/why/trace-text.ts';
 import { withFamousSystems } from '../../../support/sim/famous.ts';
 import { explained, planIn, questionIn } from '../../../support/sim/why.ts';
 
-const BUGS = readdirSync('extensions/grading/archive/0.4.0/famous');
+/** These folders have Raft itself and its lessons, and no bug. */
+const CORRECT = ['raft', 'raft-leader-election', 'raft-log-replication'];
+const BUGS = readdirSync('docs/examples/famous').filter((name) => !name.includes('.') && !CORRECT.includes(name));
 /** Their faulty step is one of many equal retries: the last one at which the fix still comes in time. */
 const REPEATED = ['retry-storm', 'two-phase-commit'];
 const MAX_LINES = 80;

@@ -2,8 +2,9 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Simulation } from '../../../../../sim/index.ts';
 import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
+import { writeProgram } from '../../../../support/cli/write-program.ts';
 import { finishSockets, planSockets, runSockets } from '../../../support/sockets.ts';
-import { runInNode, writeProgram } from '../harness.ts';
+import { runInNode } from '../harness.ts';
 import programs from './sockets/testdata/programs.cjs';
 
 const root = temporaryFolder();

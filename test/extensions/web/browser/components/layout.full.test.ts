@@ -7,8 +7,8 @@ import { encodeRun } from '../../../../../extensions/web/browser/link.ts';
 import { serve } from '../../../../../extensions/web/cli/serve.ts';
 import { runData } from '../../../../../extensions/web/page/html.ts';
 import { executablePath } from '../../../../../scripts/browser.ts';
+import { JOINING } from '../../../../support/ui/scenarios.ts';
 import { closeTabs, eventOf, LOCAL, newTab, sharedBrowser, site, soon } from '../../../support/browser.ts';
-import { JOINING } from '../states.ts';
 
 /** One lookup of several hops. */
 const FAR = `system: chord

@@ -4,7 +4,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { executablePath } from '../../../../../scripts/browser.ts';
 import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
-import { SHOWCASES } from '../../../../support/ui/scenarios.ts';
+import { JOINING, SHOWCASES } from '../../../../support/ui/scenarios.ts';
 import {
   closeTabs,
   eventOf,
@@ -17,7 +17,6 @@ import {
   writtenFromText,
 } from '../../../support/browser.ts';
 import { expectPinned } from '../pinned.ts';
-import { JOINING } from '../states.ts';
 
 const folder = temporaryFolder();
 let browser: Browser;

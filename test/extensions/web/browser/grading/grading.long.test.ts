@@ -19,18 +19,9 @@ import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../../support/cli/outside.ts';
 import { isFull } from '../../../../support/long.ts';
 import { recordingNamed } from '../../../../support/sim/course.ts';
+import { plainDraft, recordDraft, submissionText, withScenario } from '../../../../support/sim/drafts.ts';
 import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../../support/browser.ts';
-import {
-  type Contents,
-  FORMS,
-  linkTo,
-  plainDraft,
-  recordDraft,
-  submissionText,
-  withScenario,
-  workText,
-  zipOf,
-} from '../../../support/homework.ts';
+import { type Contents, FORMS, linkTo, workText, zipOf } from '../../../support/homework.ts';
 
 const STUDENTS = 300;
 const ENDLESS = 'system: chord\nduration: 3000d\nnodes: 8\n';

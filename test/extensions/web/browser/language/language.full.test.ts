@@ -10,6 +10,7 @@ import { executablePath } from '../../../../../scripts/browser.ts';
 import { shippedRuns } from '../../../../../scripts/languages/texts.ts';
 import type { Choice } from '../../../../../sim/recording/recording.ts';
 import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
+import { JOINING } from '../../../../support/ui/scenarios.ts';
 import {
   closeTabs,
   fingerprintOf,
@@ -22,7 +23,6 @@ import {
   written,
   writtenFromText,
 } from '../../../support/browser.ts';
-import { JOINING } from '../states.ts';
 import { FIRST_LESSON } from './first-lesson.ts';
 
 /** Runs in the page: all that a reader sees or hears, outside some parts. */

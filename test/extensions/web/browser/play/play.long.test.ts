@@ -11,7 +11,7 @@ import { executablePath } from '../../../../../scripts/browser.ts';
 import { formatShare } from '../../../../../sim/base/format.ts';
 import { Simulation } from '../../../../../sim/index.ts';
 import { isFull } from '../../../../support/long.ts';
-import { loaded, tried } from '../../../../support/sim/play.ts';
+import { loaded } from '../../../../support/sim/play.ts';
 import {
   closeTabs,
   fingerprintOf,
@@ -24,6 +24,7 @@ import {
   type Tab,
   written,
 } from '../../../support/browser.ts';
+import { tried } from '../../../support/preview.ts';
 
 /** A control to move from end to end, and a challenge with the keys that solve it. */
 const PLAYS = [

@@ -4,10 +4,11 @@ import { execFileSync } from 'node:child_process';
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { createProgram } from '../../../cli/program.ts';
-import { processShell } from '../../../cli/shell/shell.ts';
-import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { restore } from './restore.ts';
+import { createProgram } from '../../cli/program.ts';
+import { processShell } from '../../cli/shell/shell.ts';
+import * as extensions from '../../extensions/index.ts';
+import { restore } from '../cli/commands/restore.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
 
 /** npm acts on the first two, and leaves no trace of the next three. `--force` is never restored. */
 const KEPT_BY_NPM = ['--version', '--no-color', '--only', '--script', '--bin', '--force'];
@@ -22,7 +23,7 @@ function addLines(command, names: readonly string[]): void {
   for (const each of command.commands) addLines(each, [...names, each.name()]);
 }
 addLines(
-  createProgram(processShell({}), () => {}),
+  createProgram(processShell(extensions), () => {}),
   [],
 );
 
@@ -37,7 +38,7 @@ test.each([...lines])('%s', async (_, typed) => {
   const run = (args: readonly string[]) => {
     const out = execFileSync('npm', ['run', 'sim', ...args], { cwd: folder, env, encoding: 'utf8' });
     const [left, told] = JSON.parse(out.trim().split('\n').at(-1) ?? '');
-    return restore(left, told);
+    return restore(left, told, extensions);
   };
   const args = typed.join(' ');
   expect(await run(typed)).toEqual({ args, err: expect.stringContaining(`npm run sim -- ${args}\n`) });

@@ -2,9 +2,9 @@
 // retransmission after 200 ms, waits that double, 127 s for a handshake and about 925 s for data.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Simulation } from '../../../../sim/index.ts';
-import { CoverageObserver } from '../../../../sim/tools/hunt/coverage.ts';
-import { finishSockets, planSockets, runSockets } from '../../../extensions/support/sockets.ts';
+import { Simulation } from '../../../sim/index.ts';
+import { CoverageObserver } from '../../../sim/tools/hunt/coverage.ts';
+import { finishSockets, planSockets, runSockets } from '../support/sockets.ts';
 
 const server = (code = '') => `net.createServer((s) => { watch(s); ${code} }).listen(80)`;
 /** A client that restarts does not connect again. */

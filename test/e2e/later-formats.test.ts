@@ -1,17 +1,17 @@
 /** Each reader refuses a later format by name. `test/compatibility/` has the files without a number. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ping } from '../../../docs/examples/ping.ts';
-import { readJournals } from '../../../extensions/study/cli/journal.ts';
-import { loadRun } from '../../../extensions/web/browser/worker/load.ts';
-import { serve } from '../../../lib/live.ts';
-import { loadRecording } from '../../../loader/read-recording.ts';
-import { serializeProgress } from '../../../player/lesson/stored-progress.ts';
-import { NO_PROGRESS } from '../../../sim/recording/lesson/progress.ts';
-import { zLiveLog } from '../../../sim/recording/live-log.ts';
-import { zOutputs } from '../../../sim/recording/outputs.ts';
-import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { writeFiles } from '../../support/cli/outside.ts';
+import { ping } from '../../docs/examples/ping.ts';
+import { readJournals } from '../../extensions/study/cli/journal.ts';
+import { loadRun } from '../../extensions/web/browser/worker/load.ts';
+import { serve } from '../../lib/live.ts';
+import { loadRecording } from '../../loader/read-recording.ts';
+import { serializeProgress } from '../../player/lesson/stored-progress.ts';
+import { NO_PROGRESS } from '../../sim/recording/lesson/progress.ts';
+import { zLiveLog } from '../../sim/recording/live-log.ts';
+import { zOutputs } from '../../sim/recording/outputs.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { writeFiles } from '../support/cli/outside.ts';
 
 const folder = temporaryFolder();
 const LATER = { format: 99 };

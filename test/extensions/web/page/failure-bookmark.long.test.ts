@@ -2,12 +2,13 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { chord } from '../../../lib/systems.ts';
-import { systems } from '../../../protocols/registry.ts';
-import { executablePath } from '../../../scripts/browser.ts';
-import { closeTabs, eventOf, newTab, open, sharedBrowser, soon } from '../../extensions/support/browser.ts';
-import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { runFuzz } from '../../support/fuzz.ts';
+import { chord } from '../../../../lib/systems.ts';
+import { systems } from '../../../../protocols/registry.ts';
+import { executablePath } from '../../../../scripts/browser.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { runFuzz } from '../../../support/fuzz.ts';
+import { closeTabs, eventOf, newTab, open, sharedBrowser, soon } from '../../support/browser.ts';
+import { sim } from '../../support/shell.ts';
 
 const folder = temporaryFolder();
 const html = join(folder, '__failures__/test.html');

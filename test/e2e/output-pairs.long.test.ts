@@ -2,11 +2,12 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { createProgram } from '../../../cli/program.ts';
-import type { Shell } from '../../../cli/shell/shell.ts';
-import { systems } from '../../../protocols/registry.ts';
-import { inShell, sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { isFull } from '../../support/long.ts';
+import { createProgram } from '../../cli/program.ts';
+import type { Shell } from '../../cli/shell/shell.ts';
+import { systems } from '../../protocols/registry.ts';
+import { inShell, sim } from '../extensions/support/shell.ts';
+import { temporaryFolder } from '../support/cli/fake-shell.ts';
+import { isFull } from '../support/long.ts';
 
 const folder = temporaryFolder();
 const scenario = join(folder, 'sweep.yaml');

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { stopProcesses } from '../../extensions/hosted/processes.ts';
 import { programPath } from '../extensions/maelstrom/harness.ts';
-import { command } from '../support/cli/commands.ts';
+import { command } from '../extensions/support/shell.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { writeFiles } from '../support/cli/outside.ts';
 

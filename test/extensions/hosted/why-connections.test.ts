@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { planSockets } from '../../../extensions/support/sockets.ts';
-import { explained, questionIn } from '../../../support/sim/why.ts';
+import { explained, questionIn } from '../../support/sim/why.ts';
+import { planSockets } from '../support/sockets.ts';
 
 test('a counterexample shows a connection opening, stalling and failing, and none of its bytes', async () => {
   const server = 'net.createServer((socket) => socket.resume()).listen(80)';

@@ -1,8 +1,9 @@
 /** The oracle is a second run, whose fault comes just after a check instead of just before it. */
 import { describe, expect, test } from 'vitest';
-import { listMarks } from '../../../../extensions/study/warnings.ts';
-import { news, supernode, superpeer } from '../../../../lib/systems.ts';
-import { runStudy, toScenario } from '../../../support/sim/tools.ts';
+import { listMarks } from '../../../extensions/study/warnings.ts';
+import { news, supernode, superpeer } from '../../../lib/systems.ts';
+import { toScenario } from '../../support/sim/tools.ts';
+import { runStudy } from '../support/study.ts';
 
 const LOAD = '{ rate: 8/s, from: 4s, until: 8s }';
 const SETUPS = {
