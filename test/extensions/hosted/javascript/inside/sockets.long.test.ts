@@ -1,4 +1,4 @@
-// `net`, `dgram` and `dns` of a hosted module. The faults of TCP are in `test/sim/engine/network/sockets.long.test.ts`.
+// `net`, `dgram` and `dns` of a hosted module. The faults of TCP are in `test/extensions/hosted/tcp.long.test.ts`.
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Simulation } from '../../../../../sim/index.ts';
 import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
