@@ -7,7 +7,7 @@ import { isBuiltin } from 'node:module';
 import { basename, dirname, isAbsolute } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type BuildFailure, type BuildOptions, build, type Plugin } from 'esbuild';
-import { resolveTypeScriptImport } from './resolve.ts';
+import { resolveTypeScriptImport } from './paths.ts';
 
 /** Matches what Peerscope itself provides. The groups are the entry of the package, or `zod`. */
 const PEERSCOPE_MODULE = /^(?:peerscope(?:\/(.*))?|(zod))$/;

@@ -7,7 +7,8 @@ import module, { type LoadHook, type ResolveFnOutput, type ResolveHook } from 'n
 import { basename } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { resolveFile } from './node-resolution.ts';
-import { resolveAsFile, resolvePeerscopeModule, resolveTypeScriptImport } from './resolve.ts';
+import { resolveAsFile, resolveTypeScriptImport } from './paths.ts';
+import { resolvePeerscopeModule } from './peerscope-modules.ts';
 import { removeTypesAroundNamespaces, stripTypes, TYPESCRIPT } from './strip-types.ts';
 
 /** A module with this query loads as before the correction `modulesKeepValues`, and so do its imports. */

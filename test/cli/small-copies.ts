@@ -12,7 +12,7 @@ type Parts = typeof import('../../cli/new/new-project.ts') &
   typeof import('../../loader/process/installation.ts') &
   typeof import('../../cli/cores/code-hash.ts') &
   typeof import('../../loader/typescript/hooks.ts') &
-  typeof import('../../loader/typescript/resolve.ts');
+  typeof import('../../loader/typescript/peerscope-modules.ts');
 
 const MODULES = [
   'cli/new/new-project',
@@ -20,7 +20,7 @@ const MODULES = [
   'loader/process/user',
   'cli/shell/modules',
   'cli/cores/code-hash',
-  'loader/typescript/resolve',
+  'loader/typescript/peerscope-modules',
   'loader/typescript/hooks',
 ];
 

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { bundleOwnSystems } from '../../../../extensions/web/page/own-script.ts';
 import { resolve } from '../../../../loader/typescript/hooks.ts';
-import { resolveTypeScriptImport } from '../../../../loader/typescript/resolve.ts';
+import { resolveTypeScriptImport } from '../../../../loader/typescript/paths.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { writeProgram } from '../../../support/cli/write-program.ts';

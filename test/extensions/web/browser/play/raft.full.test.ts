@@ -113,7 +113,7 @@ describe.skipIf(executablePath === undefined)('Raft to play with', () => {
 
     await press('Crash the leader');
     await notice('crash leader');
-    expect(await sentence()).toBe('There is no leader.');
+    expect(await sentence()).toBe('S4 crashed just now. There is no leader.');
     const event = await eventOf(page);
     await press('One event back');
     await soon(async () => expect(await eventOf(page)).toBe(event - 1));

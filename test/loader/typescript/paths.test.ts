@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { resolvePeerscopeModule, resolveTypeScriptImport } from '../../../loader/typescript/resolve.ts';
+import { resolveTypeScriptImport } from '../../../loader/typescript/paths.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 
@@ -57,16 +57,6 @@ describe('an import means', () => {
     expect(resolveTypeScriptImport('ring', urlOf('lib/deep/one.ts'))).toBe(urlOf('ring.ts'));
     expect(resolveTypeScriptImport('ring', urlOf('based/a.ts'))).toBe(urlOf('ring.ts'));
     expect(resolveTypeScriptImport('ring', urlOf('other/a.ts'))).toBeNull();
-  });
-
-  test('a module of Peerscope', () => {
-    const names = ['peerscope', 'peerscope/protocol', 'peerscope/other', 'zod'];
-    expect(names.map((name) => resolvePeerscopeModule(name, importer)?.replace(/.*\/lib\//, '') ?? null)).toEqual([
-      'index.ts',
-      'protocol.ts',
-      null,
-      null,
-    ]);
   });
 });
 

@@ -1,11 +1,9 @@
-/** Which file an import in a user's module means, if Node would not find it. */
+/** Which file an import of `peerscope` or zod in a user's module means, also if their project has neither. */
 import { createRequire } from 'node:module';
 import { basename } from 'node:path';
 
-export { resolveAsFile, resolveTypeScriptImport } from './paths.ts';
-
 /** In the bundle, this file is part of another one, and all modules of Peerscope lie beside it. */
-const isBundled = !basename(import.meta.url).startsWith('resolve.');
+const isBundled = !basename(import.meta.url).startsWith('peerscope-modules.');
 
 /**
  * The module of Peerscope with this name, as a URL, so that there is one copy of it; null for others.
