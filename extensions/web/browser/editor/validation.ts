@@ -27,12 +27,14 @@ export function useValidation(assistant: Assistant, run: RunData): Validation | 
   const [validation, setValidation] = useState<Validation | null>(null);
   useEffect(() => {
     let isStale = false;
+    const { hash } = location;
     const timer = setTimeout(async () => {
       const next = await validate(assistant, run);
       if (isStale) return;
       setValidation(next);
-      // The text then survives a reload and back navigation.
-      history.replaceState(null, '', `#${next.fragment}`);
+      // The text then survives a reload and back navigation. But a URL that the user has entered in
+      // the meantime must stay, because the editor is about to load it.
+      if (location.hash === hash) history.replaceState(null, '', `#${next.fragment}`);
     }, DEBOUNCE_MS);
     return () => {
       isStale = true;

@@ -121,12 +121,11 @@ describe.skipIf(executablePath === undefined)('a page', () => {
     await page.getByLabel('Speed').selectOption('full speed');
     // The recording also has the branch of the test before, and pauses after that part.
     const play = page.getByRole('button', { name: 'Play', exact: true });
-    await soon(async () => {
-      await play.waitFor();
-      const reached = await fingerprintOf(page);
-      if (reached !== fingerprint) await play.click();
-      expect(reached).toBe(fingerprint);
-    });
+    for (const pause of [/branches off here/, /End of the lecture/]) {
+      await play.click();
+      await page.getByText(pause).first().waitFor();
+    }
+    await soon(async () => expect(await fingerprintOf(page)).toBe(fingerprint));
     expect(problems).toEqual([]);
   });
 

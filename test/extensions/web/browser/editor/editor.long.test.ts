@@ -247,6 +247,20 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     await soon(async () => expect(await peers.count()).toBe(8));
   });
 
+  it.runIf(isFull)('opens a URL that is entered right after an edit', async () => {
+    await page.setViewportSize({ width: 1280, height: 800 });
+    const fragment = await encodeRun({ ...starterRun, overrides: ['nodes=5'] });
+    await replaceText('system: chord\nnodes: several\n');
+    // As on a busy machine, the edit is validated between the change of the URL and its event.
+    await page.evaluate(`history.replaceState(null, '', '#${fragment}')`);
+    await page
+      .getByText(/several/)
+      .nth(1)
+      .waitFor();
+    await page.evaluate("dispatchEvent(new HashChangeEvent('hashchange'))");
+    await page.getByText('Changed: nodes=5').waitFor();
+  });
+
   it('says that an address is cut', async () => {
     await page.evaluate("location.hash = 'cut'");
     await page.getByText(/^This URL is incomplete, so its scenario cannot be read/).waitFor();

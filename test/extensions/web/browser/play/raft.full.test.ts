@@ -117,7 +117,7 @@ describe.skipIf(executablePath === undefined)('Raft to play with', () => {
     const event = await eventOf(page);
     await press('One event back');
     await soon(async () => expect(await eventOf(page)).toBe(event - 1));
-    expect(await sentence()).toBe('S4 leads term 2.');
+    expect(await sentence()).toBe('S3 restarted 4s ago. S4 leads term 2.');
     await page.locator('.peer[data-address="2"]').click();
     await keep('2-menu');
     const [menu, picture] = [await page.locator('.offer').boundingBox(), await page.locator('#picture').boundingBox()];
