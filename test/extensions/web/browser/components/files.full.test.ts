@@ -121,7 +121,7 @@ describe.skipIf(executablePath === undefined)('a page', () => {
     await page.getByLabel('Speed').selectOption('full speed');
     // The recording also has the branch of the test before, and pauses after that part.
     const play = page.getByRole('button', { name: 'Play', exact: true });
-    for (const pause of [/branches off here/, /End of the lecture/]) {
+    for (const pause of [/End of part 1/, /branches off here/, /End of the lecture/]) {
       await play.click();
       await page.getByText(pause).first().waitFor();
     }
