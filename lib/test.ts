@@ -8,14 +8,15 @@
 import * as extensions from '../extensions/library.ts';
 import type { ProtocolTypes } from '../sim/protocol.ts';
 import { errorAtCallSite } from './test/caller.ts';
-import { defineFuzzTest, type FuzzInput } from './test/fuzz.ts';
+import { defineFuzzTest } from './test/fuzz.ts';
 import type { Named, Names } from './test/names.ts';
+import type { FuzzInput } from './test/options.ts';
 import type { AnySystem } from './test/scenario.ts';
 
 export type { MemoryObservation } from '../sim/contract/world.ts';
 export type { Check, Checks, CheckWithMemory } from './test/checks.ts';
-export type { FuzzInput, FuzzOptions } from './test/fuzz.ts';
 export type { Named, Names } from './test/names.ts';
+export type { FuzzInput, FuzzOptions } from './test/options.ts';
 export type {
   Duration,
   FaultEntry,

@@ -1,6 +1,31 @@
-/** Checks the options that only `fuzz` has. The schema of scenarios checks all others. */
+/** The options that only `fuzz` has, and their check. The schema of scenarios checks all others. */
+import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { describeValue } from '../../sim/scenario/errors/problem.ts';
 import { isRawMap, type RawMap, readDuration } from '../../sim/scenario/syntax/raw.ts';
+import type { Names } from './names.ts';
+import type { TestFunction } from './runner.ts';
+import type { ScenarioInput } from './scenario.ts';
+import type { Variations } from './variations.ts';
+
+export interface FuzzOptions<P extends ProtocolTypes = ProtocolTypes, Settings = unknown, N extends Names = Names>
+  extends Variations<P, Settings, N> {
+  /** The number of runs, with the seeds 1, 2, 3, … Default: 100, or no limit if there are `seconds`. */
+  readonly runs?: number;
+  /** When to stop, also in the middle of a run. */
+  readonly seconds?: number;
+  /** Run only this seed. A failure names it with the `version` that keeps its run the same. */
+  readonly seed?: number;
+  /** Default: `test` of Vitest or `node:test`. Use `test.only` or `test.skip` to select tests. */
+  readonly test?: TestFunction;
+}
+
+type NumberOption = 'runs' | 'seconds' | 'seed';
+
+/** The options as a test may write them: a number may be a text, and a `script` may be a single entry. */
+export interface FuzzInput<P extends ProtocolTypes = ProtocolTypes, Settings = unknown, N extends Names = Names>
+  extends Omit<FuzzOptions<P, Settings, N>, NumberOption | 'script'>,
+    Pick<ScenarioInput<P>, 'script'>,
+    Readonly<Partial<Record<NumberOption, number | string | undefined>>> {}
 
 /** It may be the text of a number, as an environment variable is. Null means the default. */
 function isNumber(value: unknown): boolean {
