@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { MODULE_OPTIONS } from '../../../../cli/shell/modules.ts';
 import { eventually } from '../../../support/eventually.ts';
 import { hasPython, writeProject } from '../../support/languages.ts';
 
@@ -17,7 +16,13 @@ describe.skipIf(!hasPython())('no Python process and no temporary file outlives 
   test.each(['its end', 'SIGINT', 'SIGTERM', 'SIGKILL'] as const)('after %s', async (end) => {
     const folder = writeProject({ 'node.py': PROGRAM });
     const script = join(import.meta.dirname, 'testdata/spin.ts');
-    const args = [...MODULE_OPTIONS, script, join(folder, 'node.py'), end === 'its end' ? 'return' : 'spin'];
+    const args = [
+      '--import',
+      './scripts/typescript.mjs',
+      script,
+      join(folder, 'node.py'),
+      end === 'its end' ? 'return' : 'spin',
+    ];
     const command = spawn(process.execPath, args, {
       env: { ...process.env, TMPDIR: folder, TSX_DISABLE_CACHE: '1' },
       stdio: ['ignore', 'pipe', 'inherit'],
