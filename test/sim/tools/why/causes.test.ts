@@ -4,6 +4,7 @@ import { factText } from '../../../../sim/steps/text.ts';
 import { CauseSearch, minimizeSubset, undoInjection } from '../../../../sim/tools/why/causes.ts';
 import type { CounterfactualRunner } from '../../../../sim/tools/why/counterfactual-runner.ts';
 import { runToCompletion, type WhyQuestion } from '../../../../sim/tools/why/question.ts';
+import { loadText } from '../../../support/load-text.ts';
 import { failureIn, planWith, runnerFor } from './relays.ts';
 
 const FEW_DOWN = 'expect: { few are down: always }';
@@ -196,4 +197,16 @@ test('three items among a thousand cost few tries', () => {
   });
   expect(runToCompletion(found)).toEqual([0, 500, 999]);
   expect(tries).toBeLessThan(70);
+});
+
+test('a re-run may lack some of the processes that the original has isolated', () => {
+  const { plan } = loadText(`{ system: news, variant: hardened, nodes: 2, duration: 40s, config: { areas: [sport] },
+    faults: [{ at: 2s, scale: { commission1: 5 } }, { at: 10s, isolate: node }],
+    script: [{ at: 12s, publish: { node: user1, area: sport, text: x } }] }`);
+  const run = new Simulation(plan);
+  while (run.world.ended().length === 0 && run.step());
+  const runner = runnerFor(plan, { kind: 'answer', record: run.world.ended()[0], event: run.events, us: run.nowUs });
+  const search = new CauseSearch(runner, []);
+  const scaling = search.candidates.find(({ recorded }) => recorded.us === 2e6);
+  expect(runToCompletion(search.without([scaling]))).toBe('fails');
 });
