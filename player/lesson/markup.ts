@@ -9,13 +9,21 @@ export type Segment =
   | { readonly kind: 'link'; readonly text: string; readonly url: string };
 
 /**
+ * A word may begin or end at any character of these scripts, or at their full-width punctuation: they
+ * have no spaces between words, or, in Korean, none before a suffix.
+ */
+const UNSPACED =
+  /[\p{scx=Hani}\p{scx=Hira}\p{scx=Kana}\p{sc=Hang}\p{sc=Thai}\p{sc=Laoo}\p{sc=Khmr}\p{sc=Mymr}\uff01-\uff1f]/u.source;
+const BETWEEN_WORDS = `${/[\s/→←\p{Quotation_Mark}\p{Pd}]/u.source}|${UNSPACED}`;
+
+/**
  * Stars are markup only around whole words, so those of `2**(i-1) mod 2**m`, `(a+b)*c*(d+e)` and
  * `*.mp3,*.avi` are text. As in Markdown, the text between them has no space at its ends: `2 * 3 * 4`.
  */
-const BEFORE_STARS = /(?<=^|[\s(["'¿¡/\p{Pi}\p{Pd}])/u.source;
-const AFTER_STARS = /(?=$|[\s)\]"'/\p{Pf}\p{Pd}]|[.,;:!?…](?![\p{L}\p{N}]))/u.source;
+const BEFORE_STARS = `(?<=^|[([¿¡]|${BETWEEN_WORDS})`;
+const AFTER_STARS = String.raw`(?=$|[)\]]|${BETWEEN_WORDS}|[\p{Terminal_Punctuation}\u2026](?![\p{L}\p{N}]))`;
 const BETWEEN_STARS = /(?![\s,;)/]|\.\w)[^*]+(?<![\s(^])/u.source;
-const NOT_IN_WORD = /(?<![\p{L}\p{N}])/u.source;
+const NOT_IN_WORD = String.raw`(?<=^|[^\p{L}\p{N}]|${UNSPACED})`;
 
 const MARKUP = new RegExp(
   [

@@ -45,7 +45,22 @@ test.each([
   ['(**a**), "*b*"; **c:** d', '(a), "b"; c: d'],
   ['**push**/**pull**, *anti*-entropy', 'push/pull, anti-entropy'],
   ['¿**Quién**? «*él*»', '¿Quién? «él»'],
+  ['„**Wer**“? **n1**→**n2**', '„Wer“? n1→n2'],
+  ['**مهم**، **ठीक**।', 'مهم، ठीक।'],
   ['**Row i** is 2**(i-1), or 2**m', 'Row i is 2**(i-1), or 2**m'],
 ])('markup may stand beside punctuation: %s', (text, shown) => {
+  expect(stripMarkup(text)).toBe(shown);
+});
+
+test.each([
+  [
+    '这是**重点**。见[文档](https://a.example)和`n1`，**甲**、（**乙**）',
+    '这是重点。见文档 (https://a.example)和n1，甲、（乙）',
+  ],
+  ['キー**26**は*ノード*にある', 'キー26はノードにある'],
+  ['이것은 **중요**합니다', '이것은 중요합니다'],
+  ['นี่คือ**โหนด**แรก', 'นี่คือโหนดแรก'],
+  ['距离是2**(i-1)，模2**m', '距离是2**(i-1)，模2**m'],
+])('markup needs no spaces in a script that has none between its words: %s', (text, shown) => {
   expect(stripMarkup(text)).toBe(shown);
 });
