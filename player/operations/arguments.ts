@@ -43,8 +43,8 @@ export function parseOperation(line: string): TypedOperation | string {
 
 /** As in a scenario; undefined if it is no YAML. */
 function parseValue(text: string): unknown {
-  // YAML reads a word such as `!x` or `>5` as the beginning of a text, and gives an empty one.
-  if (/^[!|>]/.test(text)) return text;
+  // YAML reads a word such as `!x`, `>5` or `#goal` as its own syntax, and gives an empty value.
+  if (/^[!|>#&]/.test(text)) return text;
   try {
     return parse(text, { logLevel: 'error' });
   } catch {

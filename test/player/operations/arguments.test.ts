@@ -10,6 +10,8 @@ function parseLine(system: string, line: string) {
 test.each([
   ['supernode', 'find film.avi', { resource: 'film.avi' }],
   ['supernode', 'find !news', { resource: '!news' }],
+  ['supernode', 'find resource=&c', { resource: '&c' }],
+  ['news', 'publish sport text=#goal', { area: 'sport', text: '#goal' }],
   ['supernode', 'find 1984', { resource: '1984' }],
   ['supernode', 'findMany a b', { resources: ['a', 'b'] }],
   ['supernode', 'list all', 'found all, expected no further argument'],
