@@ -27,12 +27,14 @@ export interface FuzzInput<P extends ProtocolTypes = ProtocolTypes, Settings = u
     Pick<ScenarioInput<P>, 'script'>,
     Readonly<Partial<Record<NumberOption, number | string | undefined>>> {}
 
-/** It may be the text of a number, as an environment variable is. Null means the default. */
-function isNumber(value: unknown): boolean {
-  const number = typeof value === 'string' && value.trim() !== '' ? Number(value) : value;
-  return number === null || (typeof number === 'number' && !Number.isNaN(number));
+/** A number may be a text, as an environment variable is. Null and an empty variable mean the default. */
+export function toNumber(value: unknown): number | undefined {
+  if (value === undefined || value === null || String(value).trim() === '') return undefined;
+  return typeof value === 'string' || typeof value === 'number' ? Number(value) : Number.NaN;
 }
 
+const isNumber = (value: unknown) => !Number.isNaN(toNumber(value));
+const isEmpty = (checks: unknown) => !checks || (Array.isArray(checks) && checks.length === 0);
 const isFault = (value: unknown) => typeof value === 'string' || isRawMap(value);
 
 /** `operations: isBusy && { … }` may be false. */
@@ -51,7 +53,10 @@ const RULES: Readonly<Record<string, readonly [isValid: (value: unknown, all: Ra
     faults: [(value) => Array.isArray(value) && value.every(isFault), "a list such as ['crash', { pause: 'n1' }]"],
     operations: [isWorkload, "operations with their rates, such as { read: '2/s' }"],
     writes: [(value) => !value || isWorkload(value), "operations with their rates, such as { write: '2/s' }"],
-    within: [(value, { eventually }) => readDuration(value) !== null || !eventually, "a duration such as '30s'"],
+    within: [
+      (value, { eventually }) => readDuration(value) !== null || isEmpty(eventually),
+      "a duration such as '30s'",
+    ],
   };
 
 /** One line for each option with a wrong value. */
@@ -62,6 +67,3 @@ export function findWrongOptions(options: object): readonly string[] {
     return `fuzz: ${name}: found ${describeValue(value)}, expected ${expected}`;
   });
 }
-
-export const toNumber = (value: number | string | undefined | null) =>
-  value === undefined || value === null ? undefined : Number(value);

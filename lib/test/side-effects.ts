@@ -1,19 +1,63 @@
 /**
  * A property that keeps data in a variable of the test carries it from one run into the next, and
- * then fails a correct system. So before `fuzz` blames the system, it looks for such a side effect.
+ * then fails a correct system. So before `fuzz` blames the system, it looks for such a side effect,
+ * and for a memory that a checkpoint would break.
  */
 import { checkProperty } from '../../sim/contract/violation.ts';
 import type { Property, ProtocolTypes, System } from '../../sim/protocol.ts';
 import type { Counterexample } from '../../sim/tools/hunt/counterexamples.ts';
 import { runVariation } from '../../sim/tools/hunt/seed.ts';
 import type { HuntBase } from '../../sim/tools/hunt/variation/swarm.ts';
+import type { Failure } from '../../sim/tools/runs/failure.ts';
 import { systemsWith } from './scenario.ts';
+
+/** The message that blames this property of the test for the failure; null if the property is sound. */
+export function blameProperty(
+  name: string,
+  system: System,
+  base: HuntBase,
+  found: Counterexample,
+  firstRun: number,
+): string | null {
+  const evidence = findSideEffect(name, system, base, found, firstRun);
+  if (evidence !== null) return describeSideEffect(name, evidence, found);
+  if (survivesCopies(name, system, base, found)) return null;
+  return [
+    `The memory of the property "${name}" cannot be copied, so the failure of seed ${found.firstSeed} cannot be explained: ${found.failure.message}`,
+    'Keep only data in the memory, such as an address or a state. A copy loses functions, classes and the identity of objects.',
+  ].join('\n');
+}
+
+/** The failures of a seed's run, in which a part of this property is replaced. */
+function runWith(change: Partial<Property<ProtocolTypes>>, name: string, system: System, base: HuntBase, seed: number) {
+  const properties = { ...system.properties, [name]: { ...system.properties[name], ...change } };
+  return runVariation(base, seed, { systems: systemsWith({ ...system, properties }) }).failures;
+}
+
+const isLike = (failure: Failure) => (other: Failure) =>
+  other.property === failure.property && other.event === failure.event;
+
+/** Whether the run fails in the same way if its memory is replaced by a copy now and then, as after a checkpoint. */
+function survivesCopies(name: string, system: System, base: HuntBase, { firstSeed, failure }: Counterexample): boolean {
+  const { memory } = system.properties[name];
+  if (memory === undefined) return true;
+  let [count, nextCopy] = [0, 0];
+  const observe: typeof memory.observe = (before, seen, world) => {
+    const after = memory.observe(before, seen, world);
+    count++;
+    if (count < nextCopy) return after;
+    // A memory may grow with the run, so a copy after each observation would take square time.
+    nextCopy = 1.1 * count;
+    return structuredClone(after);
+  };
+  return runWith({ memory: { ...memory, observe } }, name, system, base, firstSeed).some(isLike(failure));
+}
 
 /**
  * Repeats the failing run, and the first run of the search if that has passed.
  * @returns what shows that this property of the test has a side effect; null if nothing does.
  */
-export function findSideEffect(
+function findSideEffect(
   name: string,
   system: System,
   base: HuntBase,
@@ -27,9 +71,8 @@ export function findSideEffect(
     hasTwoAnswers ||= (first === null) !== (second === null);
     return first;
   };
-  const systems = systemsWith({ ...system, properties: { ...system.properties, [name]: { ...property, check } } });
-  const repeat = (each: number) => runVariation(base, each, { systems }).failures;
-  const repeats = repeat(seed).some(({ property, event }) => property === failure.property && event === failure.event);
+  const repeat = (each: number) => runWith({ check }, name, system, base, each);
+  const repeats = repeat(seed).some(isLike(failure));
   if (hasTwoAnswers) return 'it gave two answers for the same world';
   if (!repeats) return `seed ${seed} did not fail in the same way when it was repeated`;
   if (seed === firstRun) return null;
@@ -51,7 +94,7 @@ function findOuterTable({ check }: Property<ProtocolTypes>): string | null {
   return [...writes].map(([, name]) => name).find((name) => !has(name, '(?![.[])') && has(name, read)) ?? null;
 }
 
-export function describeSideEffect(name: string, evidence: string, { firstSeed, failure }: Counterexample): string {
+function describeSideEffect(name: string, evidence: string, { firstSeed, failure }: Counterexample): string {
   return [
     `The property "${name}" seems to have a side effect: ${evidence}.`,
     'A check must depend only on its arguments. To remember something, write the property as { init, observe, check }:',

@@ -16,6 +16,8 @@ test.each([
   [{ seed: '3' }, ['3']],
   [{ runs: '2' }, ['1', '2']],
   [{ runs: 1, seed: undefined, seconds: '1000' }, ['1']],
+  [{ runs: 2, seed: '', seconds: '' }, ['1', '2']],
+  [{ runs: 1, within: 30, eventually: [] }, ['1']],
   [{ runs: 1, operations: false, writes: undefined }, ['1']],
 ])('with %j, fuzz runs the seeds %j', async (options, seeds) => {
   expect(await listSeeds(options)).toEqual(seeds);
@@ -23,7 +25,6 @@ test.each([
 
 test.each([
   { seed: 'three' },
-  { seed: '' },
   { runs: Number.NaN },
   { seconds: '1m' },
   { faults: 'crash' },

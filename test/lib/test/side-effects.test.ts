@@ -6,7 +6,8 @@ import { runFuzz } from '../../support/fuzz.ts';
 
 const folder = temporaryFolder();
 const options = { nodes: 2, config: { idBits: 16 }, duration: '1s', runs: 3 };
-const fuzzWith = async (mine: unknown) => (await runFuzz(chord, { ...options, always: { mine } }, folder)).failure;
+const fuzzWith = async (mine: unknown, more = {}) =>
+  (await runFuzz(chord, { ...options, ...more, always: { mine } }, folder)).failure;
 
 /** The first peer has another identifier with each seed. */
 const idIn = (world) => world.process(0).state.me.id;
@@ -71,4 +72,32 @@ test('a true failure keeps its counterexample if the check has a local table, or
     return local.get(0) !== '2';
   });
   expect(failure).toContain('Counterexample');
+});
+
+class Counter {
+  count = 0;
+  add() {
+    this.count++;
+    return this;
+  }
+}
+
+const countWith = (extra) => (memory, seen, world) => ({ count: memory.count + 1, extra: extra(seen, world) });
+const failsSoon = (init, observe) =>
+  fuzzWith(
+    { init, observe, check: (_world, { count }) => count < 4 },
+    { duration: '10s', operations: { lookup: '2/s' } },
+  );
+
+test.each([
+  ['an instance of a class', () => new Counter(), (counter) => counter.add()],
+  ['a function', () => ({ count: 0 }), countWith(() => idIn)],
+  ['a process', () => ({ count: 0 }), countWith((_seen, world) => world.process(0))],
+])('fuzz blames a memory with %s, and not the system', async (_what, init, observe) => {
+  expect(await failsSoon(init, observe)).toMatch(/^The memory of the property "mine" cannot be copied/);
+});
+
+test('a memory with a Map of observations keeps its counterexample', async () => {
+  const observe = countWith((seen) => new Map([[seen.kind, seen]]));
+  expect(await failsSoon(() => ({ count: 0 }), observe)).toContain('Counterexample');
 });
