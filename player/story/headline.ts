@@ -87,6 +87,11 @@ function describeState({ kind, ending }: Story, simulation: Simulation): RichTex
   if (damage) return [['Still broken:', 'wrong'], ` ${damage}.`];
   const lasting = describeLastingFault(simulation);
   if (lasting !== null) return [['The fault still lasts:', 'wrong'], ` ${lasting}.`];
+  // The judge also knows outages that no state shows, such as the wait for a silent replica.
+  const outage = Object.values(plan.system.properties)
+    .flatMap((property) => property.listOutages?.(judged) ?? [])
+    .find(({ untilUs }) => untilUs === null);
+  if (outage !== undefined) return [['Still broken:', 'wrong'], ` ${outage.what}.`];
   return recovery ? [[`Now ${recovery}.`, kind === 'final' ? 'right' : 'plain']] : [];
 }
 

@@ -5,12 +5,14 @@
  *
  * A story depends only on the position in the run, and changes nothing in it.
  */
+
 import { SECOND } from '../../sim/base/time.ts';
 import type { Address } from '../../sim/index.ts';
 import type { Driver } from '../playback/driver.ts';
 import { type FaultMarker, isIdleFault } from '../playback/event-markers.ts';
 import type { IsTimeUp } from '../playback/mover.ts';
 import type { Player } from '../playback/player.ts';
+import type { Timeline } from '../playback/timeline.ts';
 import { isChurn, isHarmless } from '../steps/describe.ts';
 import { summarizeEnding } from '../steps/draw.ts';
 import { describeLastingFault, type Ending } from '../steps/ending.ts';
@@ -55,8 +57,9 @@ export class Storyteller {
   private readonly driver: Driver;
   /** Not the pacer's list: where that begins decides what `(` and `)` do. */
   private readonly steps: StepList;
-  /** The ending of one fault. A later injection would be another fault, so it holds on each timeline with that one. */
-  private found: { readonly fault: FaultMarker; readonly ending: StoryEnding } | null = null;
+  /** The ending of one fault on one timeline. In a branch, even a further request may change it. */
+  private found: { readonly fault: FaultMarker; readonly timeline: Timeline; readonly ending: StoryEnding } | null =
+    null;
   private isSearchDeferred = false;
 
   constructor(player: Player, driver: Driver) {
@@ -107,9 +110,9 @@ export class Storyteller {
   /** Null if it has not happened yet, or is still sought. */
   private findEnding(fault: FaultMarker): StoryEnding | null {
     const { player, driver } = this;
-    if (this.found?.fault !== fault && !this.isSearchDeferred && !player.isSeeking)
-      this.search(fault, driver.startSlice());
-    const { ending } = this.found?.fault === fault ? this.found : {};
+    if (this.found?.fault !== fault || this.found.timeline !== player.timeline) this.found = null;
+    if (this.found === null && !this.isSearchDeferred && !player.isSeeking) this.search(fault, driver.startSlice());
+    const ending = this.found?.ending;
     return ending !== undefined && compareMoments(ending, readMoment(player)) <= 0 ? ending : null;
   }
 
@@ -127,7 +130,11 @@ export class Storyteller {
     } else if (step?.kind === 'ending' && step.ending && step.repair.cause) {
       const { event, injections, timeUs, ending } = step;
       const summary = summarizeEnding(ending, step.repair.cause, timeUs);
-      this.found = { fault, ending: { kind: 'ending', event, injections, timeUs, outcome: ending.kind, summary } };
+      this.found = {
+        fault,
+        timeline: this.player.timeline,
+        ending: { kind: 'ending', event, injections, timeUs, outcome: ending.kind, summary },
+      };
     }
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Stalls: the times in which an area had a live service, but was not served, because a server was
- * paused or partitioned, or the database could not commit. Only metrics read them.
+ * paused or partitioned, or the database could not commit. No verdict depends on them.
  */
 import { type Address, isCorrected, type ProcessView } from '../../../sim/protocol.ts';
 import { canRespond, canTalk, listCandidates, liveProcesses } from '../../common/world.ts';

@@ -40,7 +40,9 @@ function observe(plan, untilUs) {
   }
   run.runUntil(untilUs);
   const { world, judged } = run;
-  const [recovery, damage] = [plan.system.describeRecovery(world, judged), plan.system.describeDamage(world, judged)];
+  const outages = Object.values(plan.system.properties).flatMap((each) => each.listOutages?.(judged) ?? []);
+  const damage = plan.system.describeDamage(world, judged) ?? outages.find(({ untilUs }) => untilUs === null)?.what;
+  const recovery = plan.system.describeRecovery(world, judged);
   return { run, world, statuses, changes, inOrderUs, recovery, damage };
 }
 
@@ -106,7 +108,7 @@ const CLAIMS = {
       );
     },
   ],
-  state: [/^Now (.+)\.$/, ([what], { recovery }) => expect(what).toBe(recovery)],
+  state: [/^Now (.+)\.$/, ([what], { recovery, damage }) => expect([what, damage]).toEqual([recovery, undefined])],
   reaction: [
     /^(\S+) \w+s .+\.$/,
     ([name], { run, world }, sinceUs) => {

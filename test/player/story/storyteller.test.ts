@@ -4,9 +4,9 @@ import { plainText } from '../../../player/picture/legend.ts';
 import { loadText } from '../../support/load-text.ts';
 import { at, openScenario, SMALL } from '../../support/ui/open-scenario.ts';
 
-/** The starter of Chord, in which n7 crashes at 20 s. */
-function open(overrides: readonly string[] = [], options = {}) {
-  const loaded = loadText(readFileSync('scenarios/start/chord.yaml', 'utf8'), { overrides });
+/** A starter has a crash at 20 s: that of n7 in Chord, and that of a service in news. */
+function open(overrides: readonly string[] = [], options = {}, system = 'chord') {
+  const loaded = loadText(readFileSync(`scenarios/start/${system}.yaml`, 'utf8'), { overrides });
   const run = openScenario(loaded, { size: SMALL, ...options });
   const storyAt = (time: string) => {
     run.press(...at(time));
@@ -67,4 +67,25 @@ test('a key script of 0.17.0 has the detailed screen without stories, whatever i
   press('i');
   expect(storyAt('21s')).toBeUndefined();
   expect(screen()).toContain('[1 Picture]');
+});
+
+test("a branch whose request speeds up the failover has its own recovery, also after the trunk's was shown", () => {
+  const { storyAt, session } = open(
+    ['workload=', 'config.healthEvery=20s', 'config.retryAfter=1s', 'config.agents=1'],
+    {},
+    'news',
+  );
+  const findRecovery = () =>
+    ['24s', '28s', '32s', '36s', '40s', '44s'].findIndex((time) => /Recovered/.test(storyAt(time)));
+  const inTrunk = findRecovery();
+  storyAt('20.5s');
+  session.act({ kind: 'operate', peer: 'user1', operation: 'publish', arguments: { area: 'politics', text: 'x' } });
+  session.act({ kind: 'hold', answer: null });
+  expect([findRecovery(), inTrunk > 0]).toEqual([0, true]);
+});
+
+test('a story does not say that all is in order while requests wait for a silent replica', () => {
+  const { storyAt } = open(['faults={ at: 5s, crashHost: commission1-3 }'], {}, 'news');
+  expect(storyAt('6s')).toContain('Still broken');
+  expect(storyAt('12s')).toContain('every area is served');
 });
