@@ -13,8 +13,11 @@ const KEYS = 'title|study|bookmark|inject|note|ask|text|because|topic|task|hint|
 const KEY = new RegExp(`^(?:${KEYS})$`);
 /** The key of an entry on a line of its own. The first group is its indentation. */
 const BLOCK_KEY = new RegExp(`^( *(?:- +)?)(${KEYS}): +(?=[^\\s#]|#\\S)`);
-/** An entry in braces. Its value ends before the next key, or at the last brace. */
-const FLOW_ENTRY = new RegExp(`[{,] *(${KEYS}): +(?!["'{ ])(.+?)(?=, *[a-z]+: | *\\}[ ,\\]}]*$| *\\}, *\\{)`, 'g');
+/** In braces, a value ends before the next key or the next map, or at the last braces of its line. */
+const FLOW_END = /(?: *\}[ \]}]*)?, *[a-z][\w-]*: | *\}[ \]}]*, *\{| *\}[ ,\]}]*(?:$|#)/.source;
+/** A pair of braces inside the value does not end it. */
+const FLOW_VALUE = /(?:\{[^{}]*\}|\{(?![^{}]*\})|[^{])+?/.source;
+const FLOW_ENTRY = new RegExp(`[{,] *(${KEYS}): +(?!["'{ ])(${FLOW_VALUE})(?=${FLOW_END})`, 'g');
 /** No entry of prose is longer, and a search in a longer one could be slow. */
 const MAX_LENGTH = 2000;
 

@@ -1,11 +1,12 @@
 /** Prose that YAML does not read as written gets a warning or an error, with a quoted form that works. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { RecordingError, readRecording } from '../../../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
-import { findChangedTexts } from '../../../../sim/scenario/syntax/prose.ts';
+import { findChangedTexts, findQuoteHint } from '../../../../sim/scenario/syntax/prose.ts';
 import { isLong } from '../../../support/long.ts';
 import { systems } from '../../../support/systems/greeters.ts';
 
@@ -122,4 +123,16 @@ describe('an error', () => {
       expect(refuseScenario(line)).not.toContain('quotes');
     },
   );
+});
+
+test.each([
+  ['- { publish: { node: n1, text: hi }, at: 2s }', null],
+  ['- { at: 1s, publish: { text: hi }, keep-time: true }', null],
+  ['- { bookmark: Crash, showsSteps: false }', null],
+  ['script: [{ publish: { text: hi } }, { join: 1 }]', null],
+  ['- { publish: { text: hi, all }, at: 2s }', 'hi, all'],
+  ['- { note: hi, all }  # a comment', 'hi, all'],
+  ['- { note: the set {a, b}, at: 2s }', 'the set {a, b}'],
+])('in the line "%s", the text that needs quotes is %j', (line, text) => {
+  expect(findQuoteHint([line], 0)?.split('"')[1] ?? null).toBe(text);
 });
