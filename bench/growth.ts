@@ -41,15 +41,6 @@ const WITH_FILES: Record<string, (files: number) => readonly string[]> = {
   gossip: (files) => [`config.files=${files / 20}`, `config.catalogue=${files}`],
 };
 
-/** As many nodes as run in a few seconds. Each gossip peer has an entry for each other peer. */
-const MANY_NODES: Record<string, number> = { supernode: 2_000, chord: 500, superpeer: 2_000, news: 3_000, gossip: 100 };
-
-/** These last to the end of the run. Both hit one process, and so hardly change the number of events. */
-const LASTING_FAULTS = {
-  'a slow link': '{ at: 1s, degrade: { nodes: any, latency: 10ms } }',
-  'a partition': '{ at: 1s, isolate: any }',
-};
-
 /** Its time is subtracted: the start of Node, loading, and the report. */
 const EMPTY_RUN = ['duration=1ms', 'workload=[]'];
 
@@ -62,8 +53,8 @@ export type GrowthTable = (run: Run, rounds: number) => AsyncIterable<string>;
 export const GROWTH = [
   {
     name: 'growth',
-    description: 'each system with ten times the nodes, the duration, the files and the request rate; pairs; and churn',
-    tables: [measureSizes, measureLoads, measurePairs, measureChurn],
+    description: 'each system with ten times the nodes, the duration, the files and the request rate; and pairs',
+    tables: [measureSizes, measureLoads, measurePairs],
     onRequest: true,
   },
   { name: 'growth-load', description: 'only the files and the request rate', tables: [measureLoads], onRequest: true },
@@ -71,12 +62,6 @@ export const GROWTH = [
     name: 'growth-pairs',
     description: 'only the pairs: two sizes, each doubled',
     tables: [measurePairs],
-    onRequest: true,
-  },
-  {
-    name: 'growth-churn',
-    description: 'only many nodes under churn, without and with a lasting fault',
-    tables: [measureChurn],
     onRequest: true,
   },
 ] as const;
@@ -109,7 +94,9 @@ async function* measureLoads(run: Run, rounds: number): AsyncIterable<string> {
     const usual = WITH_FILES[system](FILES);
     const loads = [EMPTY_RUN, usual, WITH_FILES[system](10 * FILES), [multiplyRates(system, 10), ...usual]];
     const [empty, ...all] = await measureInTurn(listContenders(run, system, variant, loads), rounds);
-    yield formatLine([`${system}, ${variant}`, ...compareTimes(all, empty)]);
+    const [first, ...larger] = all.map((load) => netSeconds(load, empty));
+    const cells = larger.map((seconds) => `${seconds.toFixed(1)} s (${(seconds / first).toFixed(1)} ×)`);
+    yield formatLine([`${system}, ${variant}`, `${first.toFixed(1)} s`, ...cells]);
   }
 }
 
@@ -131,27 +118,6 @@ async function* measurePairs(run: Run, rounds: number): AsyncIterable<string> {
       yield formatLine([`${system}, ${variant}`, pair.join(' and '), seconds.toFixed(1), ...factors]);
     }
   }
-}
-
-/**
- * A judge sees each join and departure, and may look for victims while a fault lasts. That search
- * must not visit all nodes. No property is watched here, since their checks would hide its cost.
- */
-async function* measureChurn(run: Run, rounds: number): AsyncIterable<string> {
-  yield* formatHead(['nodes', 'churn', ...Object.keys(LASTING_FAULTS).map((fault) => `churn and ${fault}`)]);
-  for (const [system, [, variant]] of Object.entries(VARIANTS)) {
-    const churn = [...enlarge(system, { churn: 4 }), `nodes=${MANY_NODES[system]}`, 'duration=30s', 'expect=[]'];
-    const runs = ['', ...Object.values(LASTING_FAULTS)].map((fault) => [...churn, `faults=[${fault}]`]);
-    const [empty, ...all] = await measureInTurn(listContenders(run, system, variant, [EMPTY_RUN, ...runs]), rounds);
-    yield formatLine([`${system}, ${variant}`, MANY_NODES[system].toLocaleString('en'), ...compareTimes(all, empty)]);
-  }
-}
-
-/** The time of each run, and for all but the first also its ratio to the first. */
-function compareTimes(runs: readonly Series[], empty: Series): readonly string[] {
-  const [first, ...others] = runs.map((run) => netSeconds(run, empty));
-  const cells = others.map((seconds) => `${seconds.toFixed(1)} s (${(seconds / first).toFixed(1)} ×)`);
-  return [`${first.toFixed(1)} s`, ...cells];
 }
 
 /** The settings for a run under churn, in which some sizes are multiplied by these factors. */

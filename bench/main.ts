@@ -10,10 +10,21 @@ import { GROWTH, type GrowthTable, measureGrowthRun } from './growth.ts';
 import { execute, findCommit, type Installation, install, ROOT, STARTS } from './installation.ts';
 import type { Sample, Setup } from './measure.ts';
 import { ROWS, type Row, run } from './rows.ts';
+import { STARTERS } from './starters.ts';
 import { formatTable } from './table.ts';
 
 const WRONG_INPUT = 2;
-const CHOICES = [...ROWS, ...GROWTH];
+const CHOICES = [...ROWS, ...GROWTH, ...STARTERS];
+/** The help has one line for all rows of the starters. */
+const LISTED = [
+  ...ROWS,
+  ...GROWTH,
+  {
+    name: 'starters',
+    description: 'each starter, small and large: quiet, churn, a lasting fault, both. A part: starters/news/large',
+    onRequest: true,
+  },
+];
 
 const command = program
   .name('npm run bench --')
@@ -26,11 +37,11 @@ const command = program
   .addOption(
     new Option('--start <way>', './peerscope, npm run sim, or the packed package').choices(STARTS).default('script'),
   )
-  .addHelpText('after', ['', 'Rows:', ...CHOICES.map(describeRow)].join('\n'))
+  .addHelpText('after', ['', 'Rows:', ...LISTED.map(describeRow)].join('\n'))
   .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : WRONG_INPUT))
   .parse();
 const { against, peersim, pairs, cores, start } = command.opts();
-const rows = command.args.length === 0 ? ROWS.filter(({ onRequest }) => !onRequest) : command.args.map(findRow);
+const rows = command.args.length === 0 ? ROWS.filter(({ onRequest }) => !onRequest) : command.args.flatMap(findRows);
 checkTools();
 
 const installations = [install(null, start), ...(against === undefined ? [] : [install(against, start)])];
@@ -86,15 +97,14 @@ async function withSetup(installation: Installation, measure: (setup: Setup) => 
   return measure({ installation, cores, scratch }).finally(() => rmSync(scratch, { recursive: true }));
 }
 
-function describeRow({ name, description, onRequest }: (typeof CHOICES)[number]): string {
+function describeRow({ name, description, onRequest }: (typeof LISTED)[number]): string {
   return `  ${`${name}${onRequest ? ' *' : ''}`.padEnd(19)}${description}`;
 }
 
-function findRow(name: string): (typeof CHOICES)[number] {
-  const names = CHOICES.map((row) => row.name);
-  return (
-    CHOICES[names.indexOf(name)] ?? program.error(`error: there is no row "${name}"; expected ${names.join(', ')}`)
-  );
+function findRows(name: string): typeof CHOICES {
+  const found = CHOICES.filter((row) => `${row.name}/`.startsWith(`${name}/`));
+  if (found.length > 0) return found;
+  return program.error(`error: there is no row "${name}"; expected ${LISTED.map((row) => row.name).join(', ')}`);
 }
 
 function parseRevision(revision: string): string {
