@@ -30,7 +30,7 @@ export function listMarks(result: Pick<CellResult, 'runs'>, measure: Measure): r
   return [...new Set(tallyWarnings(result, [measure]).map(({ kind }) => kind))];
 }
 
-/** What makes the numbers doubtful, in sentences. */
+/** What makes the numbers doubtful, in sentences. A terminal shows only the first ones, so the gravest come first. */
 export function listWarnings(results: Results): readonly string[] {
   const { measures, warnings } = results.study;
   const cells = results.cells();
@@ -46,11 +46,11 @@ export function listWarnings(results: Results): readonly string[] {
   return [
     ...describeUnrepeatable(results),
     ...describeAborted(results),
+    ...describeHiddenFailures(results.study, cells),
     ...results.notes,
     ...warnings,
     ...describeInertFactors(results.study, cells),
     ...describeConfounders(results.study, cells),
-    ...describeHiddenFailures(results.study, cells),
     ...mergeNotes([
       ...measures.flatMap((_, index) => explainEmptyCells(results.study, cells, index)),
       ...measures.flatMap((measure, index) => explainCensoredRuns(measure, cells, index)),

@@ -4,6 +4,7 @@ import { buildPanels } from '../../../extensions/study/panels.ts';
 import { listWarnings } from '../../../extensions/study/warnings.ts';
 import { chord } from '../../../protocols/chord/index.ts';
 import { gossip } from '../../../protocols/gossip/index.ts';
+import { supernode } from '../../../protocols/supernode/index.ts';
 import { toScenario } from '../../support/sim/tools.ts';
 import { runStudy } from '../support/study.ts';
 import { resultsOf } from './study-results.ts';
@@ -118,4 +119,16 @@ test.each([
   const scenario = toScenario(gossip, `nodes: 8, duration: 30s, config: { ${config}, t1: 5s, t2: 500ms }`);
   const warnings = listWarnings(runStudy(gossip, scenario, { measure: 'residue' }));
   expect(warnings.join().includes('config.updates=once')).toBe(isWarned);
+});
+
+test('the warning of hidden failures comes before those of a second variable, since a terminal shows only two', () => {
+  const scenario = toScenario(
+    supernode,
+    `duration: 30s, config: { supernodes: 2, catalogue: 10, filesPerNode: 5 },
+    workload: { find: { rate: 2/s, from: 5s } }, faults: { at: 6s, crash: supernode-1 }`,
+  );
+  const vary = { nodes: [4, 12], variant: ['hardened', 'described'] };
+  const [first, ...others] = listWarnings(runStudy(supernode, scenario, { vary, measure: 'datagrams per search' }));
+  expect(first).toContain('"finds good"');
+  expect(others).toContainEqual(expect.stringContaining('copies per file'));
 });
