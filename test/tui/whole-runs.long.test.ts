@@ -58,7 +58,9 @@ function listSentences(name: string, view: ViewModel): readonly [readonly string
   const reasons = view.answers.flatMap(({ judgement }) =>
     judgement?.why ? `${judgement.verdict}: ${judgement.why}` : [],
   );
-  return [[...causes, ...reasons], /\n (?:[✓✗–·] | {2}(?=[a-z ]+: ))/];
+  // A reason begins with its verdict. Its second row may also begin with a word and a colon.
+  const verdicts = reasons.map((reason) => reason.split(':')[0]).join('|');
+  return [[...causes, ...reasons], new RegExp(`\n (?:[✓✗–·] | {2}(?=(?:${verdicts}): ))`)];
 }
 
 function findCutSentences({ name, lines }: Panel, view: ViewModel): readonly string[] {

@@ -62,8 +62,8 @@ test('a misspelled key gets its original as a hint', () => {
       // Another number is another key, and nothing is left of a key with one letter.
       fc.pre(key.length > 1 && !/\d/.test(key[position % key.length]));
       const wrong = [...path.slice(0, -1), misspell(key, position % key.length)];
-      // In a workload, this typo is a valid key.
-      fc.pre(key !== 'peer' || wrong.at(-1) !== 'per');
+      // These typos are valid keys: of a workload, and of the superpeers' settings.
+      fc.pre({ peer: 'per', balancer: 'balance' }[key] !== wrong.at(-1));
       const problems = problemsAfter(read(), path, wrong);
       const hint = problems.find((problem) => problem.path === wrong.join('.'))?.hint;
       expect(hint ?? '', formatProblems(problems)).toContain(`"${key}"`);
