@@ -9,6 +9,7 @@ import { RELAY_SCENARIO } from '../support/ui/panel-props.ts';
 import { quietPlan } from '../support/ui/plans.ts';
 import { fakeTerminal } from './fake-terminal.ts';
 
+const FRAME_MS = 50;
 const RUN = { plan: quietPlan(), scenario: RELAY_SCENARIO, edits: { overrides: [], seed: undefined } };
 
 describe('on a terminal', () => {
@@ -26,11 +27,12 @@ describe('on a terminal', () => {
       ...more,
     } as const;
     const over = runOnTerminal(options, { atUs: null, steps }, screen.terminal);
-    const type = async (key: string, seen: string) => {
+    /** @param stepMs how far the clock goes on before each look. By default, that is enough for a frame. */
+    const type = async (key: string, seen: string, stepMs = FRAME_MS) => {
       const from = screen.output().length;
       screen.stdin.write(key);
       await eventually(seen, () => {
-        clock.pass(1);
+        clock.pass(stepMs);
         return screen.output().slice(from).includes(seen);
       });
     };
@@ -63,9 +65,9 @@ describe('on a terminal', () => {
   it('keys are noted with their times, and a long pause is a short wait', async () => {
     const { clock, over, type, stdin, modes } = begin();
     clock.pass(60_000);
-    await type('3', 'Log');
+    await type('3', 'Log', 1);
     clock.pass(700);
-    await type(' ', 'playing');
+    await type(' ', 'playing', 1);
     clock.pass(1000);
     stdin.write('q');
     const { keys, session, ending } = await over;
@@ -110,7 +112,7 @@ describe('on a terminal', () => {
     const from = output().length;
     Object.assign(stdout, { columns: 30 }).emit('resize');
     await eventually('the new size', () => {
-      clock.pass(1);
+      clock.pass(FRAME_MS);
       return /\[2J.*has 30×14/s.test(output().slice(from));
     });
     stdin.write('q');

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { plainText } from '../../../player/picture/legend.ts';
 import { loadText } from '../../support/load-text.ts';
+import { isLong } from '../../support/long.ts';
 import { at, openScenario, SMALL } from '../../support/ui/open-scenario.ts';
 
 /** A starter has a crash at 20 s: that of n7 in Chord, and that of a service in news. */
@@ -47,7 +48,7 @@ test('a scripted request, and one that the user has chosen, have the screen duri
   expect(view().story).toBeNull();
 });
 
-test('under churn, stories and requests take turns, and most frames show a request', () => {
+test.runIf(isLong)('under churn, stories and requests take turns, and most frames show a request', () => {
   const { session, clock, view } = openScenario('chord-churn', { size: SMALL });
   session.act({ kind: 'goTo', timeUs: 60e6 });
   clock.passUntil(() => !session.player.isSeeking);
