@@ -29,9 +29,12 @@ export function loadEntry(name, use = '') {
   return loaded.entries[name]();
 }
 
-/** Caches all that was compiled so far. A mistyped command (exit code 2) gets no cache of its own. */
-export function updateCodeCache() {
-  if (process.exitCode !== 2) loaded?.cache.update(loaded.script, loaded.use);
+/**
+ * Caches all that was compiled so far. A mistyped command (exit code 2) gets no cache of its own.
+ * @param use as for `loadEntry`. The first entry has selected the cache, which may have been a library.
+ */
+export function updateCodeCache(use = '') {
+  if (process.exitCode !== 2) loaded?.cache.update(loaded.script, use);
 }
 
 /** @param {string} use */
@@ -42,7 +45,7 @@ function runScript(use) {
   /** @type {Record<string, () => object>} */
   const entries = {};
   script.runInThisContext()(entries, { url }, (/** @type {string} */ name) => import(name), require);
-  return { use, cache, script, entries };
+  return { cache, script, entries };
 }
 
 /** Reading a cache takes time, so each command has its own. All scenarios share one. @param {string} use */
