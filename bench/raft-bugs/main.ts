@@ -1,37 +1,38 @@
 /**
  * `npm run bench:bugs`: how many known bugs of Raft does `hunt famous/raft/storm` find? Each bug is
  * put into a copy of the gallery's Raft, and hunted on one thread for a limited processor time.
- *
- *     npm run bench:bugs -- [--seconds 60] [--seeds N] [--from SEED] [--end-to-end] [--checkout FOLDER] [NAME…]
- *
- * `--end-to-end` checks only Raft's guarantees, and not the invariants from which they follow. It
- * counts only the bugs with a witness: a script that shows that they can violate a guarantee.
- * `--seeds` also limits the seeds, so that a comparison does not depend on the speed of the host.
- * `--checkout` measures another version: its command, its Raft, and its `storm`.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { parseArgs } from 'node:util';
+import { Argument, program } from '@commander-js/extra-typings';
 import type { SeedResult } from '../../sim/tools/hunt/counterexamples.ts';
 import { applyBug, RAFT_BUGS, type RaftBug, readWitness } from './bugs.ts';
 
-const { values: options, positionals: names } = parseArgs({
-  allowPositionals: true,
-  options: {
-    seconds: { type: 'string', default: '60' },
-    seeds: { type: 'string', default: '1000000' },
-    from: { type: 'string', default: '1' },
-    'end-to-end': { type: 'boolean', default: false },
-    checkout: { type: 'string', default: '.' },
-  },
-});
+const WRONG_INPUT = 2;
+
+const parsed = program
+  .name('npm run bench:bugs --')
+  .description('Hunts for each known bug in a copy of Raft that has it.')
+  .addArgument(new Argument('[bugs...]', 'default: all').choices(RAFT_BUGS.map(({ name }) => name)))
+  .option('--seconds <n>', 'the processor time of each hunt', '60')
+  .option('--seeds <n>', 'also limit the seeds, so that the speed of the host does not matter', '1000000')
+  .option('--from <seed>', 'the first seed', '1')
+  .option(
+    '--end-to-end',
+    "check only Raft's guarantees, not the invariants from which they follow, and count only the bugs " +
+      'with a witness: a script that shows that they can violate a guarantee',
+  )
+  .option('--checkout <folder>', 'measure another version: its command, its Raft, and its storm', '.')
+  .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : WRONG_INPUT))
+  .parse();
+const [names, options] = [parsed.args, parsed.opts()];
 const checkout = resolve(options.checkout);
 const command = join(checkout, 'scripts/sim.mjs');
 
 const GUARANTEES = 'expect=[one leader in a term: always, no committed entry lost: always, linearizable: always]';
-const edits = options['end-to-end'] ? ['--set', GUARANTEES] : [];
+const edits = options.endToEnd ? ['--set', GUARANTEES] : [];
 
 /** Hunts in a copy of Raft that has the bug. */
 function hunt(bug: RaftBug, folder: string): { seconds: number; results: readonly SeedResult[] } {
@@ -76,7 +77,7 @@ function measure(bug: RaftBug): boolean {
 // The first command of a checkout builds its bundle, which is no part of a hunt.
 execFileSync(process.execPath, [command, '--version'], { cwd: checkout });
 const named = RAFT_BUGS.filter(({ name }) => names.length === 0 || names.includes(name));
-const bugs = named.filter((bug) => !options['end-to-end'] || readWitness(bug) !== null);
+const bugs = named.filter((bug) => !options.endToEnd || readWitness(bug) !== null);
 for (const bug of named)
   if (!bugs.includes(bug)) console.log(`${bug.name.padEnd(27)}not counted: no known script violates a guarantee`);
 const found = bugs.filter(measure);
