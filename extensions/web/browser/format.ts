@@ -1,4 +1,5 @@
 import { capitalize } from '../../../sim/base/format.ts';
+import type { RichText } from '../../../sim/index.ts';
 
 /** Times as people read them: `1:43.6`. */
 export function formatClock(us: number, decimals = 1): string {
@@ -14,6 +15,18 @@ export function formatClock(us: number, decimals = 1): string {
 /** The name of a system as a heading: `Chord`. One such as `dns-plans` stays as it is written. */
 export function formatSystem(name: string): string {
   return /^\p{L}+$/u.test(name) ? capitalize(name) : name;
+}
+
+/**
+ * Moves a full stop or a comma into the coloured part before it. In a heading, a line may break
+ * after such a part, and the next line would then begin with the punctuation.
+ */
+export function attachPunctuation(words: RichText): RichText {
+  const leading = (part: RichText[number] | undefined) => (typeof part === 'string' ? /^[.,]/.exec(part)?.[0] : null);
+  return words.map((part, index) => {
+    if (typeof part !== 'string') return [part[0] + (leading(words[index + 1]) ?? ''), part[1]];
+    return typeof words[index - 1] === 'object' && leading(part) ? part.slice(1) : part;
+  });
 }
 
 /** A file name for the current position, without an extension: `chord-ring-1204`. */

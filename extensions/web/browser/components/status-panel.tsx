@@ -4,6 +4,7 @@ import { plainText } from '../../../../player/picture/legend.ts';
 import { TRUNK } from '../../../../player/playback/timeline.ts';
 import { HEAL, isPartitioned } from '../../../../player/view/what-if-menu.ts';
 import { capitalize } from '../../../../sim/base/format.ts';
+import { attachPunctuation } from '../format.ts';
 import { isEmbedded } from '../hosting.ts';
 import { t, tRun } from '../language/t.ts';
 import { Markup } from '../lesson/markup.tsx';
@@ -48,7 +49,7 @@ export function StatusPanel({ page, act, introduces, hasSteps, invitesClick }: S
         className={text.length > LONG_SENTENCE ? 'sentence long' : 'sentence'}
         aria-live={page.playing ? 'off' : 'polite'}
       >
-        {isNew ? about.title : <StyledText words={words} />}
+        {isNew ? about.title : <StyledText words={attachPunctuation(words)} />}
       </h1>
       {page.lecture && <LectureNote lecture={page.lecture} />}
       <PlayButtons page={page} act={act} />

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { fileName, formatClock, formatSystem } from '../../../../extensions/web/browser/format.ts';
+import { attachPunctuation, fileName, formatClock, formatSystem } from '../../../../extensions/web/browser/format.ts';
 
 describe('a time', () => {
   it.each([
@@ -26,3 +26,14 @@ it.each([
   ['dns-plans', 'dns-plans'],
   ['myStore', 'MyStore'],
 ])('the system %s is named %s', (name, text) => expect(formatSystem(name)).toBe(text));
+
+it('punctuation joins the coloured part before it, and no other part', () => {
+  expect(attachPunctuation(['Then ', ['n2 crashed', 'wrong'], '. Now', ', ', ['n3', 'right'], ' leads.'])).toEqual([
+    'Then ',
+    ['n2 crashed.', 'wrong'],
+    ' Now',
+    ', ',
+    ['n3', 'right'],
+    ' leads.',
+  ]);
+});
