@@ -8,8 +8,10 @@ import { formatDuration } from '../../base/time.ts';
 import type { Address } from '../../contract/protocol-types.ts';
 import { isSocketTag } from '../../contract/sockets.ts';
 import type { World } from '../../contract/world.ts';
+import type { RunStep } from '../../steps/recorder.ts';
 import { nameOf, type TextContext, valueText } from '../../steps/text.ts';
 import { type Cause, firstEventOf } from './causes.ts';
+import { findFieldChanges, tracedFields } from './changes.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { findConsequences, findPause } from './messages.ts';
 import { type ExplainedStep, type Pausable, processesOf, type Sentence } from './question.ts';
@@ -89,13 +91,14 @@ function* describeObstacle(
   return null;
 }
 
-const STATUS_TEXTS = { paused: 'was paused', down: 'was down', gone: 'had left' };
-
 function findObstacle(from: Address, to: Address, world: World): string | null {
   if (to < 0 || Math.max(from, to) >= world.size) return null;
   const { name, status } = world.process(to);
-  if (status !== 'up') return `${name} ${STATUS_TEXTS[status]}`;
-  return world.reachable(from, to) && world.reachable(to, from) ? null : 'a partition separated them';
+  if (status === 'down') return `${name} was down`;
+  if (status === 'gone') return `${name} had left`;
+  // A pause only delays the messages that a partition drops, so the partition comes first.
+  if (!world.reachable(from, to) || !world.reachable(to, from)) return 'a partition separated them';
+  return status === 'paused' ? `${name} was paused` : null;
 }
 
 /** An input of the causal chain that had to wait for the end of the cause. */
@@ -139,12 +142,19 @@ const INPUT_TEXTS = {
   leave: 'the request to leave',
 };
 
+/** A restart that has changed the state. A process that comes back as it was has only missed messages. */
 function describeRestart(cause: Cause, named: readonly Address[], runner: CounterfactualRunner): Sentence | null {
   const restart = cause
     .flatMap((candidate) => findConsequences(candidate, runner.stepsBeforeFailure))
-    .find(({ event }) => named.includes(event.process));
+    .find((step) => named.includes(step.event.process) && changesState(step, runner));
   if (restart === undefined) return null;
   const { process, timeUs } = restart.event;
   const name = nameOf(process, runner.context);
   return sentence(`${name} restarted at ${formatDuration(timeUs)}, and had lost all that it had not saved`, [process]);
+}
+
+function changesState(restart: RunStep, runner: CounterfactualRunner): boolean {
+  const readState = (world: World) => tracedFields(world.process(restart.event.process).state, runner.context);
+  const before = readState(runner.worldBefore(restart));
+  return findFieldChanges(before, readState(runner.worldAfter(restart))).length > 0;
 }
