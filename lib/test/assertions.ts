@@ -1,6 +1,6 @@
 /** A failed `expect` or `assert` in a property, as a violation. */
 import { stripVTControlCharacters } from 'node:util';
-import { formatFlowWithin } from '../../sim/base/flow-style.ts';
+import { formatFlow, formatFlowWithin } from '../../sim/base/flow-style.ts';
 import type { Violation } from '../../sim/contract/violation.ts';
 import { findDifferences } from '../../sim/tools/compare/differences.ts';
 import { findUserLine } from './user-line.ts';
@@ -67,8 +67,12 @@ function toComparable(value: unknown, other: unknown, depth = 0): unknown {
   if ('asymmetricMatch' in value && typeof value.asymmetricMatch === 'function')
     return value.asymmetricMatch(other) ? toComparable(other, undefined, depth) : String(value);
   if (depth === MAX_DEPTH) return '…';
-  const below = (part: unknown, key: string | number) => toComparable(part, Object(other)[key], depth + 1);
-  if (value instanceof Map) return Object.fromEntries([...value].map(([key, part]) => [key, below(part, '')]));
+  const below = (part: unknown, key: string | number) =>
+    toComparable(part, other instanceof Map ? other.get(key) : Object(other)[key], depth + 1);
+  if (value instanceof Map) return Object.fromEntries([...value].map(([key, part]) => [key, below(part, key)]));
+  // The order of a Set does not count, so each member is compared under its own text.
+  if (value instanceof Set && other instanceof Set)
+    return Object.fromEntries([...value].map(below).map((member) => [formatFlow(member), member]));
   if (Array.isArray(value) || value instanceof Set) return [...value].map(below);
   return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, below(part, key)]));
 }

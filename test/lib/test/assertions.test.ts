@@ -25,6 +25,17 @@ test.each([
   ['toMatchObject', () => expect(peers(21)).toMatchObject(peers(0).map(() => ({ up: true }))), [UP]],
   ['a matcher', () => expect(peers(21)).toEqual(peers(0).map(() => ({ id: expect.any(Number), up: true }))), [UP]],
   ['a Map', () => expect(new Map([['a', 1]])).toEqual(new Map([['a', 2]])), ['a: found 1, expected 2']],
+  [
+    'a matcher in a Map',
+    () =>
+      expect(new Map(Object.entries({ a: 1, b: 2 }))).toEqual(new Map(Object.entries({ a: expect.any(Number), b: 3 }))),
+    ['b: found 2, expected 3'],
+  ],
+  [
+    'a Set, whose order does not count',
+    () => expect(new Set([1, 2, 3])).toEqual(new Set([3, 2, 4])),
+    ['1: found 1, expected nothing', '4: found nothing, expected 4'],
+  ],
   ['a missing item', () => expect([1]).toEqual([1, 2]), ['1: found nothing, expected 2']],
   ['long texts', () => expect(`${'x'.repeat(50)}a`).toBe(`${'x'.repeat(50)}b`), [expect.stringMatching(/xa.*xb/)]],
   ['values that the message has', () => expect(1).toBe(2), []],
