@@ -5,17 +5,20 @@
 import type { ProtocolTypes } from '../../sim/protocol.ts';
 import { durationText, readDuration } from '../../sim/scenario/syntax/raw.ts';
 import type { Adviser, Remedy } from '../../sim/tools/deadlines/remedies.ts';
+import type { SeedResult } from '../../sim/tools/hunt/counterexamples.ts';
 import type { HuntBase } from '../../sim/tools/hunt/variation/swarm.ts';
 import type { Variations } from './variations.ts';
 
 const CALM = '30s';
+
+const KEEP_AN_OPERATION = 'But keep an operation under "operations", such as a read, or the test is undecided.';
 
 /** The test that has failed, with other options. */
 export interface ChangedTest<P extends ProtocolTypes, Settings> {
   /** Null if the options are invalid. */
   load(options: Variations<P, Settings>): HuntBase | null;
   /** Runs the seed that has failed. */
-  passes(base: HuntBase): boolean;
+  run(base: HuntBase): SeedResult;
 }
 
 export function createAdviser<P extends ProtocolTypes, Settings>(
@@ -33,8 +36,15 @@ export function createAdviser<P extends ProtocolTypes, Settings>(
       // The test's own duration may be too short for the remedy.
       const isLongEnough = duration !== undefined && (readDuration(duration) ?? 0) >= byDefault.durationUs;
       const base = isLongEnough ? test.load({ ...changed, duration }) : byDefault;
-      if (base === null || !test.passes(base)) return null;
-      return duration === undefined || isLongEnough ? [] : [`That needs duration: '${durationText(base.durationUs)}'.`];
+      if (base === null) return null;
+      const { failures, undecided = [], openCauses = {} } = test.run(base);
+      if (failures.length > 0 || undecided.length > 0) return null;
+      const further: string[] = [];
+      if (duration !== undefined && !isLongEnough)
+        further.push(`That needs duration: '${durationText(base.durationUs)}'.`);
+      const hasEndedAll = remedy.endsWorkloads !== undefined && Object.keys(changed.operations ?? {}).length === 0;
+      if (hasEndedAll && Object.values(openCauses).includes('no operation')) further.push(KEEP_AN_OPERATION);
+      return further;
     },
   };
 }

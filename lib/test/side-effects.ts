@@ -3,6 +3,7 @@
  * then fails a correct system. So before `fuzz` blames the system, it looks for such a side effect,
  * and for a memory that a checkpoint would break.
  */
+import { CONTRACT_RULES } from '../../sim/contract/contract-violation.ts';
 import { checkProperty } from '../../sim/contract/violation.ts';
 import type { Property, ProtocolTypes, System } from '../../sim/protocol.ts';
 import type { Counterexample } from '../../sim/tools/hunt/counterexamples.ts';
@@ -10,6 +11,15 @@ import { runVariation } from '../../sim/tools/hunt/seed.ts';
 import type { HuntBase } from '../../sim/tools/hunt/variation/swarm.ts';
 import type { Failure } from '../../sim/tools/runs/failure.ts';
 import { systemsWith } from './scenario.ts';
+
+/** The message of a contract violation begins with the path of the function: `properties.mine.check threw`. */
+const HOOK_OF_PROPERTY = /^properties\.(.+?)\.(?:memory\.)?\w+ (?:threw:|returned) /;
+
+/** The property that was false, or whose function has violated the contract. Null for another function. */
+export function findFailedProperty({ property, message }: Failure): string | null {
+  if (!Object.hasOwn(CONTRACT_RULES, property)) return property;
+  return HOOK_OF_PROPERTY.exec(message)?.[1] ?? null;
+}
 
 /** The message that blames this property of the test for the failure; null if the property is sound. */
 export function blameProperty(

@@ -101,3 +101,19 @@ test('a memory with a Map of observations keeps its counterexample', async () =>
   const observe = countWith((seen) => new Map([[seen.kind, seen]]));
   expect(await failsSoon(() => ({ count: 0 }), observe)).toContain('Counterexample');
 });
+
+test.each([
+  ['throws', () => JSON.parse('')],
+  ['returns an invalid result', () => 7],
+])('fuzz blames the property that %s, and not one whose name begins alike', async (_what, fail) => {
+  const ids = new Set();
+  const always = { ring: () => null, 'ring.ids': (world) => (ids.add(idIn(world)).size === 1 ? null : fail()) };
+  const { failure } = await runFuzz(chord, { ...options, always }, folder);
+  expect(failure).toMatch(/^The property "ring.ids" seems to have a side effect/);
+});
+
+test('fuzz blames a property whose memory throws because of an earlier run', async () => {
+  const ids = new Set();
+  const init = (world) => (ids.add(idIn(world)).size === 1 ? 0 : JSON.parse(''));
+  expect(await fuzzWith({ init, observe: () => 0, check: () => null })).toMatch(/^The property "mine" seems/);
+});
