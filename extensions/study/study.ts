@@ -56,7 +56,7 @@ export interface Study {
   readonly asked?: readonly string[];
   /** The measures that the question is about; none if the user has named none. */
   readonly named: readonly string[];
-  /** The edits of `set` and `--set`, as `path=value`. */
+  /** The edits of `set` and `--set` that some cell keeps, as `path=value`. */
   readonly set?: readonly string[];
   readonly sharedFaults?: SharedFaults | undefined;
   /** The shares of good results, if no measure shows how requests end. */
@@ -185,12 +185,21 @@ export function buildStudy(
     plot,
     ...(asked && { asked }),
     named: listNamed(settings, measures, usesDefaults),
-    set: Object.entries(settings.set).map(edit).map(toOverride),
+    set: listEffectiveSet(settings, cells),
     sharedFaults: findSharedFaults(cells, bases),
     hiddenShares: new Set(systems).size === 1 ? listHiddenShares(bases[0].plan, measures) : [],
     ...(usesDefaults && isEdited && { sourcesOfMeasures: ['expect', 'measure.metrics'] }),
     warnings,
   };
+}
+
+/** A factor or a scenario's own `set` may replace a value in each cell. No run then has that value. */
+function listEffectiveSet({ set }: StudySettings, cells: readonly StudyCell[]): readonly string[] {
+  return Object.entries(set).flatMap(([path, value]) => {
+    const override = toOverride({ path, value });
+    const isKept = (cell: StudyCell) => cell.set.findLast((each) => each.startsWith(`${path}=`)) === override;
+    return cells.some(isKept) ? [override] : [];
+  });
 }
 
 /** Those under `measure`, which come first among the measures. Otherwise that of the plot, or the published ones. */

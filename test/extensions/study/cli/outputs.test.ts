@@ -172,3 +172,9 @@ test('the page names each setting of `set`', () => {
   const html = reportHtml({ results, links: [''], code: '', style: '' });
   expect(html).toContain('network.latency=7ms; config.successors=3');
 });
+
+test('the page does not name a setting of `set` that the study varies', () => {
+  const settings = { set: { nodes: 9 }, vary: { nodes: [2, 3] }, measure: 'messages sent' };
+  const results = runStudy(chord, toScenario(chord, 'nodes: 4, duration: 2s'), settings);
+  expect(reportHtml({ results, links: ['', ''], code: '', style: '' })).not.toContain('Set for this study');
+});
