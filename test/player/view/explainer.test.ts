@@ -230,6 +230,14 @@ expect: [ all are up: always ]`;
     expect(leaveOut()).toBe('greeter-2');
   });
 
+  it('begins with the leading cause, even if the user has asked for a branch before that was known', () => {
+    const { leaveOut, session, wait } = explained();
+    session.act({ kind: 'why' });
+    session.act({ kind: 'without' });
+    expect(wait(100).view.timelines).toHaveLength(1);
+    expect(leaveOut()).toBe('greeter-2');
+  });
+
   it('takes them in order of time under a key script of 0.18.0', () => {
     const { leaveOut } = explained({ version: '0.18.0' });
     expect([leaveOut(), leaveOut(), leaveOut()]).toEqual(['greeter-1', 'greeter-2', 'greeter-1']);
