@@ -70,3 +70,24 @@ it.each([12, 20, 40])('a table with a column for each digit keeps all its cells 
     expect(shown.join().match(/\d{4}/g).sort()).toEqual(cells.flatMap((row) => row.slice(1)).sort());
   }
 });
+
+const routesOf = (process: number, ...rows: readonly string[]): SceneTable => ({
+  process,
+  title: 'Routes',
+  columns: ['to', 'via', 'cost'],
+  rows: rows.map((row) => ({ cells: row.split(' ') })),
+});
+
+it('does not merge rows that have names instead of numbers', () => {
+  const lines = drawTable(routesOf(0, 'b b 1', 'c c 1', 'd b 2'), { columns: 40, rows: 2 });
+  expect(toText(lines)).toEqual(['to via cost', 'b b 1', 'c c 1', 'd b 2']);
+});
+
+it.each([
+  ['other rows', ['a a 1', 'c a 2']],
+  ['fewer rows', ['b b 1']],
+])('an overview has the tables in full if one has %s', (_, rows) => {
+  const tables = [routesOf(0, 'b b 1', 'c c 1'), routesOf(1, ...rows)];
+  const { lines } = drawOverview(tables, String, { columns: 40, rows: 20 });
+  expect(toText(lines)).toEqual(['[0]', 'to via cost', 'b b 1', 'c c 1', '[1]', 'to via cost', ...rows]);
+});
