@@ -2,7 +2,7 @@
 
 import { verdictText } from '../../sim/contract/no-judge.ts';
 import { type Address, formatDuration, type Kinded, type System, type World } from '../../sim/index.ts';
-import { dropText, readableState, tracedState, valueText } from '../../sim/steps/text.ts';
+import { dropText, nameOf, readableState, tracedState, valueText } from '../../sim/steps/text.ts';
 import { notTrueText } from '../playback/event-log.ts';
 import type { EventMarker } from '../playback/event-markers.ts';
 import type { LogEntry } from '../playback/log-entry.ts';
@@ -20,9 +20,9 @@ export class Texts {
     this.world = world;
   }
 
+  /** Empty for no process, such as the sender of a timer: a list leaves that cell blank. */
   name(address: Address): string {
-    if (address < 0) return '';
-    return address < this.world.size ? this.world.process(address).name : `#${address}`;
+    return address < 0 ? '' : nameOf(address, this);
   }
 
   message(message: unknown): string {
@@ -43,8 +43,8 @@ export class Texts {
 
   /** Only the result of an outcome, for a narrow list. */
   brief(outcome: unknown): string {
-    const nameOf = (address: Address) => this.name(address);
-    return this.system.describe?.brief?.(outcome as Kinded, nameOf, this.world.config) ?? this.outcome(outcome);
+    const named = (address: Address) => nameOf(address, this);
+    return this.system.describe?.brief?.(outcome as Kinded, named, this.world.config) ?? this.outcome(outcome);
   }
 
   /** What happened, without its time and place. */

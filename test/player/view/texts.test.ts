@@ -17,7 +17,7 @@ test('each way to lose a message has its own words in the log', () => {
 });
 
 test('texts have a name for any address, and words for any loss', () => {
-  expect([-1, 0, 2, 3].map((address) => texts.name(address))).toEqual(['', 'greeter-0', 'greeter-2', '#3']);
+  expect([-1, 0, 2, 3].map((address) => texts.name(address))).toEqual(['', 'greeter-0', 'greeter-2', 'process 3']);
   expect(texts.message(null)).toBe('');
   expect(texts.timer(undefined)).toBe('');
   const losses = ['lost', 'cut', 'removed', 'dead', 'eaten'].map((detail) =>
