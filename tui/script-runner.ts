@@ -2,6 +2,7 @@
  * Sends the keys of a script to a dashboard. Each key waits until the previous one has finished.
  */
 
+import { predates } from '../player/script-version.ts';
 import type { Controls } from './controls.ts';
 import type { ScriptStep } from './keys/script.ts';
 
@@ -26,13 +27,19 @@ export class ScriptRunner {
     return step?.kind === 'at' ? step.timeUs : null;
   }
 
+  /** Otherwise the speed of the computer would decide whether `Y` finds a cause. */
+  private get awaitsExplanation(): boolean {
+    const { explanation, script } = this.dashboard.ui;
+    return explanation?.isFinal === false && !predates(script, 'recoveries and causes');
+  }
+
   /** Does what is due at that time on the clock. */
   go(nowMs: number): void {
     const { dashboard } = this;
     const { player, driver } = dashboard.session;
     while (!this.isOver && nowMs >= this.waitUntilMs) {
       if (player.isSeeking || driver.isSearching || driver.pace.steps !== undefined) return;
-      if (dashboard.session.isComparing) return;
+      if (dashboard.session.isComparing || this.awaitsExplanation) return;
       const step = this.steps[this.next];
       switch (step.kind) {
         case 'key':

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { ScriptRunner } from '../../tui/script-runner.ts';
+import { openScenario } from '../support/ui/open-scenario.ts';
+
+const SCENARIO = `{ system: news, nodes: 2, duration: 10s,
+  faults: { at: 1s, crash: [commission1, commission2] }, expect: [every area is served: always] }`;
+
+test.each([
+  ['0.19.0', [expect.stringMatching(/^without "crash/)]],
+  ['0.18.0', []],
+])('in a script of version %s, `Y` right after `y` injects %j', (version, labels) => {
+  const { dashboard, clock, view } = openScenario(SCENARIO, { script: { version } });
+  const runner = new ScriptRunner(
+    ['!', 'y', 'Y'].map((key) => ({ kind: 'key', key })),
+    dashboard,
+  );
+  clock.passUntil(() => {
+    runner.go(clock.now());
+    return runner.isOver;
+  });
+  expect(view().timeline.injections.map(({ label }) => label)).toEqual(labels);
+});
