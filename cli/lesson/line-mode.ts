@@ -41,7 +41,7 @@ import type { Recording } from '../../sim/recording/recording.ts';
 import type { Replay } from '../../sim/recording/replay.ts';
 import type { Scenario } from '../../sim/scenario/load.ts';
 import type { Shell } from '../shell/shell.ts';
-import { hangingIndent, type Layout } from '../text/layout.ts';
+import { hangingIndent, type Layout, widthOf } from '../text/layout.ts';
 import { LessonRun, processStateLines } from './lesson-run.ts';
 
 export interface LineReader {
@@ -173,9 +173,14 @@ function answerLines(lesson: Lesson, state: LessonState): readonly LessonLine[] 
 
 function print(lines: readonly LessonLine[], { write, palette, width }: LessonOutput): void {
   for (const { text, tone, prefix = '', isCode } of escapeDeep(lines)) {
-    const rows = text.split('\n').flatMap((line, row) => {
+    const written = text.split('\n');
+    const rows = written.flatMap((line, row) => {
+      if (line === '') return [''];
       const before = (row === 0 ? prefix : ' '.repeat(prefix.length)) + ' '.repeat(line.search(/[^ ]|$/));
-      return line === '' ? [''] : hangingIndent(before, isCode ? line : stripMarkup(line.trimStart()), 2, width);
+      const shown = isCode ? line.trim() : stripMarkup(line.trim());
+      const whole = `  ${before}${shown}`;
+      // Wrapping joins words with one space, which would destroy the columns of a table.
+      return written.length > 1 && widthOf(whole) <= width ? [whole] : hangingIndent(before, shown, 2, width);
     });
     for (const row of rows) write(`${tone === 'plain' ? row : palette[tone](row)}\n`);
   }

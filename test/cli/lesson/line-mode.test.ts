@@ -26,7 +26,9 @@ faults: [{ at: 1s, leave: '4-11' }, { at: 2s, crash: { nodes: greeter-1, restart
 expect: [{ all are up: always }]
 `.replace("'4-11'", `[${[4, 5, 6, 7, 8, 9, 10, 11].map((number) => `greeter-${number}`)}]`),
 );
+const TABLE = ['peer  finger', '8     14', '  14  21'];
 const read = await writeCourse(folder, {
+  table: draft('title: Table', `  - { bookmark: Fingers, at: 1s, note: ${JSON.stringify(TABLE.join('\n'))} }\n`),
   busy: draft('title: Busy', '  - { bookmark: Down, at: 2100ms, look: greeter-1 }\n', BUSY),
 });
 const [first, second] = ['first', 'second'].map((name) => read(`lessons/${name}`));
@@ -148,6 +150,11 @@ test('a lesson tells some events between its stops, and counts the others', asyn
     <heading>The end of the lesson.
     </>[exit 0]"
   `);
+});
+
+test('a table in a note keeps its columns', async () => {
+  const text = await outputOf('replay table.recording --lesson', { env: { INIT_CWD: folder } });
+  expect(text).toContain(TABLE.map((row) => `  ${row}\n`).join(''));
 });
 
 test('a stop shows 600 characters of a state', async () => {
