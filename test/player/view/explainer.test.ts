@@ -238,6 +238,13 @@ expect: [ all are up: always ]`;
     expect(leaveOut()).toBe('greeter-2');
   });
 
+  it('does not ask for an explanation while an open one searches for the cause', () => {
+    const { session, wait } = explained();
+    session.act({ kind: 'why' });
+    session.act({ kind: 'without' });
+    expect(wait(0).notice?.text).toContain('has not ended yet');
+  });
+
   it('takes them in order of time under a key script of 0.18.0', () => {
     const { leaveOut } = explained({ version: '0.18.0' });
     expect([leaveOut(), leaveOut(), leaveOut()]).toEqual(['greeter-1', 'greeter-2', 'greeter-1']);
