@@ -30,10 +30,16 @@ export const CLOSED_SESSION = -2;
 const SIMULTANEOUS_US = SECOND;
 
 interface Mappings {
-  /** When the session's first packet was sent. */
-  readonly startUs: number;
+  /** Whether the server began a connection to the client at about the same time. */
+  isSimultaneous: boolean;
   /** Until when the NAT lets packets in, by the link from the host inside to the one outside. */
   readonly openUntilUs: Map<number, number>;
+}
+
+/** The first SYN of a connection. */
+interface Attempt {
+  readonly session: NatSession;
+  readonly startUs: number;
 }
 
 export class Nat implements PathModel {
@@ -43,8 +49,8 @@ export class Nat implements PathModel {
   private readonly decidesAtSending: boolean;
   private isInside: boolean[] = [];
   private sessions = new Map<NatSession, Mappings>();
-  /** When a host behind a NAT last began a connection, by the link to its server. */
-  private connectedUs = new Map<number, number>();
+  /** The latest attempts of a host behind a NAT, by the link to its server. Replaced, not changed. */
+  private attempts = new Map<number, readonly Attempt[]>();
 
   constructor(plan: NatPlan, random: StreamFamily, decidesAtSending = false) {
     this.decidesAtSending = decidesAtSending;
@@ -79,18 +85,31 @@ export class Nat implements PathModel {
     if (!this.isInside[host] || session < UDP_SESSION) return;
     const { timeoutUs, tcpTimeoutUs = timeoutUs } = this.plan;
     const key = linkKey(host, other);
-    const { openUntilUs } = this.sessions.get(session) ?? this.begin(session, key, nowUs);
+    const { openUntilUs } = this.sessions.get(session) ?? this.begin(host, other, nowUs, session);
     const untilUs = nowUs + (session === UDP_SESSION ? timeoutUs : tcpTimeoutUs);
     // A packet that waits for the access link has opened it for a later time already.
     openUntilUs.set(key, Math.max(untilUs, openUntilUs.get(key) ?? 0));
   }
 
   /** Only a client begins a TCP session here: no SYN from a public host reaches a server inside. */
-  private begin(session: NatSession, link: number, nowUs: number): Mappings {
-    const mappings = { startUs: nowUs, openUntilUs: new Map() };
+  private begin(client: number, server: number, nowUs: number, session: NatSession): Mappings {
+    const mappings = { isSimultaneous: false, openUntilUs: new Map() };
     this.sessions.set(session, mappings);
-    if (session !== UDP_SESSION) this.connectedUs.set(link, nowUs);
+    if (session === UDP_SESSION) return mappings;
+    for (const attempt of this.listAttempts(server, client, nowUs)) {
+      mappings.isSimultaneous = true;
+      const opposite = this.sessions.get(attempt.session);
+      if (opposite !== undefined) opposite.isSimultaneous = true;
+    }
+    const earlier = this.listAttempts(client, server, nowUs);
+    this.attempts.set(linkKey(client, server), [...earlier, { session, startUs: nowUs }]);
     return mappings;
+  }
+
+  /** The attempts that count as simultaneous with one at this time. */
+  private listAttempts(client: number, server: number, atUs: number): readonly Attempt[] {
+    const attempts = this.attempts.get(linkKey(client, server)) ?? [];
+    return attempts.filter(({ startUs }) => Math.abs(startUs - atUs) <= SIMULTANEOUS_US);
   }
 
   /** The connection is closed. */
@@ -102,31 +121,28 @@ export class Nat implements PathModel {
     if (!this.isInside[host] || session === CLOSED_SESSION) return true;
     const mappings = this.sessions.get(session);
     if (mappings === undefined) return false;
-    const key = linkKey(host, other);
-    const untilUs = mappings.openUntilUs.get(key);
-    if (untilUs !== undefined) return untilUs > atUs;
-    const ownStartUs = this.connectedUs.get(key) ?? -Infinity;
-    return session !== UDP_SESSION && Math.abs(ownStartUs - mappings.startUs) <= SIMULTANEOUS_US;
+    const untilUs = mappings.openUntilUs.get(linkKey(host, other));
+    return untilUs === undefined ? mappings.isSimultaneous : untilUs > atUs;
   }
 
   snapshot() {
     return {
       isInside: this.isInside.slice(),
       sessions: copySessions(this.sessions),
-      connectedUs: [...this.connectedUs],
+      attempts: [...this.attempts],
     };
   }
 
-  restore({ isInside, sessions, connectedUs }: SnapshotOf<Nat>): void {
+  restore({ isInside, sessions, attempts }: SnapshotOf<Nat>): void {
     this.isInside = isInside.slice();
     this.sessions = new Map(copySessions(sessions));
-    this.connectedUs = new Map(connectedUs);
+    this.attempts = new Map(attempts);
   }
 }
 
 function copySessions(sessions: Iterable<readonly [NatSession, Mappings]>): [NatSession, Mappings][] {
-  return Array.from(sessions, ([session, { startUs, openUntilUs }]) => [
+  return Array.from(sessions, ([session, { isSimultaneous, openUntilUs }]) => [
     session,
-    { startUs, openUntilUs: new Map(openUntilUs) },
+    { isSimultaneous, openUntilUs: new Map(openUntilUs) },
   ]);
 }

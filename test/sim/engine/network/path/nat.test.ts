@@ -88,6 +88,16 @@ describe('two hosts behind NATs that connect to each other', () => {
     expect(countResponses(ms)).toBe(0);
   });
 
+  test('a later attempt does not undo a simultaneous open', () => {
+    const actions = [
+      does(0, 0, ask(1, echo(1), 4 * S)),
+      does(900, 1, ask(0, echo(2), 4 * S)),
+      does(1_200, 1, ask(0, echo(3), 4 * S)),
+    ];
+    // The first SYN is sent again at 0.2 s, 0.6 s and 1.4 s. Handshake and request then take two round trips.
+    expect(inputsOf(run(actions, network), 0)).toContain('1.600 echoed 1 for 1 from 1');
+  });
+
   test('before 0.19.0, a failed attempt let the other host in', () => {
     expect(countResponses(10_000, ['natTracksConnections'])).toBe(1);
   });
