@@ -6,14 +6,15 @@
  */
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { FaultPeriod, System } from '../../contract/system.ts';
-import { checkProperty } from '../../contract/violation.ts';
-import type { World } from '../../contract/world.ts';
+import { checkProperty, type Violation } from '../../contract/violation.ts';
 import { followsFaults } from '../../scenario/deadlines.ts';
 import type { Plan } from '../../scenario/plan.ts';
+import type { SimulatedWorld } from '../simulated-world.ts';
 import type { PendingJoin } from './joins.ts';
+import { Reader } from './reader.ts';
 
 export interface SystemState<P extends ProtocolTypes> {
-  readonly world: World<P>;
+  readonly world: SimulatedWorld<P>;
   readonly judgeState: unknown;
   readonly joins: { readonly pending: ReadonlyMap<Address, PendingJoin> };
 }
@@ -24,6 +25,7 @@ export class DamageCheck<P extends ProtocolTypes> {
   private readonly hasOwnGoals: boolean;
   private readonly system: System<P>;
   private readonly state: SystemState<P>;
+  private readonly readers = new Map<string, Reader<P>>();
 
   constructor(plan: Plan<P>, state: SystemState<P>) {
     this.system = plan.system;
@@ -43,10 +45,8 @@ export class DamageCheck<P extends ProtocolTypes> {
    */
   adoptTrueProperties(): void {
     if (this.hasOwnGoals) return;
-    const { world, judgeState } = this.state;
-    const { properties } = this.system;
     this.goals = listStateProperties(this.system).filter(
-      (name) => this.goals.includes(name) || checkProperty(properties[name], world, judgeState) === null,
+      (name) => this.goals.includes(name) || this.check(name) === null,
     );
   }
 
@@ -72,12 +72,19 @@ export class DamageCheck<P extends ProtocolTypes> {
   }
 
   private findViolation(): string | null {
-    const { world, judgeState } = this.state;
     for (const name of this.goals) {
-      const violation = checkProperty(this.system.properties[name], world, judgeState);
+      const violation = this.check(name);
       if (violation !== null) return violation.message;
     }
     return null;
+  }
+
+  private check(name: string): Violation | null {
+    const { world, judgeState } = this.state;
+    const property = this.system.properties[name];
+    const reader = this.readers.get(name) ?? new Reader<P>(property);
+    this.readers.set(name, reader);
+    return world.readAs(reader, () => checkProperty(property, world, judgeState));
   }
 
   /** The judge also knows outages that no state shows, such as the wait for a silent replica. */

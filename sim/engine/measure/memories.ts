@@ -6,8 +6,8 @@ import { EnginePart, type SnapshotOf } from '../part.ts';
 import { Reader } from './reader.ts';
 
 export class Memories<P extends ProtocolTypes> extends EnginePart<P> {
-  private readonly folds = Object.entries(this.engine.plan.system.properties).flatMap(([name, { memory }]) =>
-    memory === undefined ? [] : { name, memory, reader: new Reader<P>() },
+  private readonly folds = Object.entries(this.engine.plan.system.properties).flatMap(([name, property]) =>
+    property.memory === undefined ? [] : { name, memory: property.memory, reader: new Reader<P>(property) },
   );
   /** Callers ask this first, so that a run without a memory builds no observations. */
   readonly isUsed = this.folds.length > 0;
@@ -26,7 +26,8 @@ export class Memories<P extends ProtocolTypes> extends EnginePart<P> {
     const { hasBegun, world, measurements } = this.engine;
     if (!hasBegun) return;
     for (const { name, memory, reader } of this.folds) {
-      this.update(name, reader, () => memory.observe(this.recall(name), seen, world));
+      const own = 'record' in seen ? { ...seen, record: reader.read(seen.record) } : seen;
+      this.update(name, reader, () => memory.observe(this.recall(name), own, world));
       measurements.monitors.touch(name);
     }
   }

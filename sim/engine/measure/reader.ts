@@ -2,6 +2,7 @@ import type { ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { OperationRecord } from '../../contract/world.ts';
 import { type DeadlineOrigins, settledFromUs } from '../../scenario/deadlines.ts';
 import type { Requirement } from '../../scenario/plan.ts';
+import { LogicalEnd } from './logical-end.ts';
 
 /** The operations whose results a property gets from `resultsOf`. */
 export interface ResultWindow {
@@ -23,26 +24,53 @@ export function createResultWindow(requirements: readonly Requirement[], origins
 }
 
 /**
+ * For each property: its copies of records, by the original. All readers of a property share them,
+ * because a check such as `linearizable` recognizes a record by its identity.
+ */
+const copiesByProperty = new WeakMap<object, WeakMap<object, object>>();
+
+/**
  * Code that reads the operations of a run, such as one property. Each reader has its own list of the
  * ended ones, so `world.ended().pop()` in one property hides nothing from another. The list grows
  * with the history, because a copy for each call would make an incremental check quadratic.
  */
 export class Reader<P extends ProtocolTypes> {
   readonly window: ResultWindow;
+  private readonly copies: WeakMap<object, object> | null = null;
   private list: OperationRecord<P>[] = [];
   /** The length of the list when it was last handed out. */
   private length = 0;
 
-  constructor(window = WHOLE_RUN) {
+  /** @param property null for the judge, the metrics and the UIs, which read the original records. */
+  constructor(property: object | null, window = WHOLE_RUN) {
     this.window = window;
+    if (property === null) return;
+    this.copies = copiesByProperty.get(property) ?? new WeakMap();
+    copiesByProperty.set(property, this.copies);
   }
 
-  /** The reader's copy of these records. It is made anew after a rewind, or if the reader has changed its end. */
-  copy(ended: readonly OperationRecord<P>[]): readonly OperationRecord<P>[] {
-    const { list, length } = this;
-    if (list.length !== length || length > ended.length || list.at(-1) !== ended[length - 1]) this.list = ended.slice();
-    else for (let i = length; i < ended.length; i++) list.push(ended[i]);
+  /** The reader's list of these records. It is made anew after a rewind, or if the reader has changed its end. */
+  readEnded(ended: readonly OperationRecord<P>[]): readonly OperationRecord<P>[] {
+    if (!this.isPrefixOf(ended)) this.list = [];
+    for (let i = this.list.length; i < ended.length; i++) this.list.push(this.read(ended[i]));
     this.length = ended.length;
     return this.list;
+  }
+
+  /** A property gets its own copy, so that an assignment to a field changes nothing for other code. */
+  read(record: OperationRecord<P>): OperationRecord<P> {
+    if (this.copies === null) return record;
+    const known = this.copies.get(record);
+    if (known !== undefined) return known as OperationRecord<P>;
+    const copy = { ...record, judgement: record.judgement && { ...record.judgement } };
+    LogicalEnd.copy(record, copy);
+    this.copies.set(record, copy);
+    return copy;
+  }
+
+  private isPrefixOf(ended: readonly OperationRecord<P>[]): boolean {
+    const { list, length } = this;
+    if (list.length !== length || length > ended.length) return false;
+    return length === 0 || list[length - 1] === this.read(ended[length - 1]);
   }
 }

@@ -6,10 +6,10 @@ import { copies } from '../../../support/systems/copies.ts';
 const idsIn = (world) => world.ended().map(({ id }) => id);
 const isInOrder = (world) => idsIn(world).join() === Array.from({ length: world.nowUs / 1e6 }, (_, id) => id).join();
 
-function start(meddler) {
+function start(meddler, other = isInOrder) {
   const script = ['1s', '2s', '3s', '4s'].map((at) => ({ at, echo: { node: 0 } }));
-  const expectations = [{ meddler: 'always' }, { isInOrder: 'always' }];
-  return simulate(withChecks(copies, [{ meddler, isInOrder }]), { duration: '4.5s', script, expect: expectations });
+  const expectations = [{ meddler: 'always' }, { other: 'always' }];
+  return simulate(withChecks(copies, [{ meddler, other }]), { duration: '4.5s', script, expect: expectations });
 }
 
 const CHANGES = {
@@ -27,7 +27,7 @@ test.each(Object.entries(CHANGES))('%s in one property changes nothing for other
   for (const meddler of [inCheck, inMemory]) {
     const run = start(meddler).finish();
     expect(run.failures).toEqual([]);
-    expect(run.violation('meddler') ?? run.violation('isInOrder')).toBeNull();
+    expect(run.violation('meddler') ?? run.violation('other')).toBeNull();
     expect(run.operations.map(({ id }) => id)).toEqual([0, 1, 2, 3]);
   }
 });
@@ -37,11 +37,27 @@ test('a property that takes the last record finds all of them again', () => {
   expect(start(meddler).finish().failures).toEqual([]);
 });
 
-test.each([
-  ['outcome', (record) => Object.assign(record, { outcome: null })],
-  ['verdict', (record) => Object.assign(record.judgement, { verdict: 'wrong' })],
-])('a property that overwrites the %s of a record fails', (field, change) => {
-  expect(() => start((world) => world.ended().forEach(change)).finish()).toThrow(new RegExp(`meddler.*'${field}'`));
+test('a property reads what it has assigned to a record, and no other code does', () => {
+  const listRecords = (world) => [...world.ended(), ...world.pending()];
+  const isChanged = ({ startUs, judgement }) => startUs === -1 || judgement?.verdict === 'changed';
+  const change = (record) => {
+    record.startUs = -1;
+    if (record.judgement !== null) record.judgement.verdict = 'changed';
+  };
+  const inCheck = (world) => {
+    listRecords(world).forEach(change);
+    return listRecords(world).every(isChanged);
+  };
+  const inMemory = {
+    init: () => 0,
+    observe: (_memory, { record }) => (record && change(record)) ?? 0,
+    check: (world) => world.ended().every(isChanged),
+  };
+  for (const meddler of [inCheck, inMemory]) {
+    const run = start(meddler, (world) => !listRecords(world).some(isChanged)).finish();
+    expect(run.failures).toEqual([]);
+    expect(run.operations.map(({ startUs }) => startUs)).toEqual([1e6, 2e6, 3e6, 4e6]);
+  }
 });
 
 test('a property that changes nothing keeps its list, so that a check need not take linear time', () => {
