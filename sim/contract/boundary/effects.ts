@@ -4,6 +4,7 @@
  */
 import { formatDuration } from '../../base/time.ts';
 import type { Mutable } from '../context.ts';
+import { ContractViolationError } from '../contract-violation.ts';
 import { isCorrected, type Versioned } from '../corrections.ts';
 import type { Effect } from '../effect.ts';
 import type { Kinded } from '../protocol-types.ts';
@@ -11,13 +12,15 @@ import { callerFrames } from '../stack-frames.ts';
 import type { MistakeLog } from './mistakes.ts';
 import { formatFound, toNumber } from './readers.ts';
 
-/** An argument that is wrong, but does not end the run. */
+/** An argument that earlier versions did not check. */
 interface WrongArgument {
   readonly found: unknown;
   readonly expected: string;
   readonly consequence?: string;
   /** Replaces fields of the effect, with which the engine would fail or do nothing. */
   readonly repair?: Partial<Effect>;
+  /** No report or trace could name the value, and another one would change the protocol. So the run ends. */
+  readonly hasNoRepair?: true;
 }
 
 const kindOf = (value: unknown) => (value as Partial<Kinded> | null | undefined)?.kind;
@@ -50,12 +53,12 @@ export function findInvalidEffect({ kind, value, us, name }: Effect): string | n
 }
 
 function findWrongArgument({ kind, target, value, us, name }: Effect): WrongArgument | null {
+  if (kind !== 'note' && kind !== 'save' && typeof kindOf(value) === 'symbol')
+    return { found: value, expected: 'a kind that is a string', hasNoRepair: true };
   if (typeof us === 'bigint') {
     const consequence = 'It counts as that number.';
     return { found: us, expected: 'a number of microseconds', consequence, repair: { us: Number(us) } };
   }
-  if (kind !== 'note' && kind !== 'save' && typeof kindOf(value) === 'symbol')
-    return { found: value, expected: 'a kind that is a string' };
   switch (kind) {
     case 'send':
     case 'request':
@@ -132,15 +135,16 @@ export class EffectInspector {
     const invalid = findInvalidEffect(effect);
     if (invalid !== null) this.invalidAt.set(invalid, callerFrames(new Error()));
     const wrong = invalid === null ? findWrongArgument(effect) : null;
-    if (wrong !== null) this.warn(effect, wrong);
+    if (wrong !== null) this.report(effect, wrong);
   }
 
-  private warn(effect: Mutable<Effect>, { found, expected, consequence, repair }: WrongArgument): void {
+  private report(effect: Mutable<Effect>, { found, expected, consequence, repair, hasNoRepair }: WrongArgument): void {
     const { process, timeUs } = this.findOrigin();
     const subject = `ctx.${effect.kind}`;
     const when = timeUs === undefined ? '' : ` at ${formatDuration(timeUs)}`;
     const message = `${process} called ${subject} with ${formatFound(found)}${when}, expected ${expected}`;
     const locate = () => callerFrames(new Error());
+    if (hasNoRepair && this.repairs) throw new ContractViolationError('valid effects', message, true).at(locate());
     this.log.add({ subject, message, consequence, locate });
     if (this.repairs) Object.assign(effect, repair);
     else if (repair !== undefined) this.unrepaired ??= { message, frames: locate() };

@@ -177,6 +177,7 @@ class Guard {
   }
 
   private warn(message: string, locate: () => readonly string[], args: readonly unknown[], consequence?: string): void {
-    this.log.add({ subject: this.path, message, consequence, locate }, this.log.running ?? findWorld(args) ?? null);
+    const mistake = { subject: this.path, message, consequence, locate, isLocatedLater: true };
+    this.log.add(mistake, this.log.running ?? findWorld(args) ?? null);
   }
 }

@@ -13,6 +13,17 @@ export interface Mistake {
   readonly consequence?: string | undefined;
   /** The user's stack. Reading a stack is slow, so only the first mistake of a subject does it. */
   locate(): readonly string[];
+  /**
+   * `locate` may call the user's function again, so it waits until the warning is read. In the middle
+   * of a run, that call would advance a counter of the function, and so change the later events.
+   */
+  readonly isLocatedLater?: boolean;
+}
+
+/** A mistake in the log. It has no `frames` until it is located. */
+interface Entry {
+  readonly mistake: Mistake;
+  frames: readonly string[] | null;
 }
 
 const UNCHANGED = 'The run went on with that value.';
@@ -28,8 +39,8 @@ export type RunKey = Versioned;
 export class MistakeLog {
   /** The run that is handling events now. */
   running: RunKey | null = null;
-  private readonly byRun = new WeakMap<RunKey, Map<string, Symptom>>();
-  private readonly ofAllRuns = new Map<string, Symptom>();
+  private readonly byRun = new WeakMap<RunKey, Map<string, Entry>>();
+  private readonly ofAllRuns = new Map<string, Entry>();
   private readonly locateSystem: () => readonly string[];
 
   /** @param locateSystem the stack at the definition of the system. */
@@ -54,12 +65,11 @@ export class MistakeLog {
   }
 
   /** Keeps the first mistake of each subject. */
-  add({ subject, message, consequence = UNCHANGED, locate }: Mistake, run = this.running): void {
-    const known = run === null ? this.ofAllRuns : (this.byRun.get(run) ?? new Map<string, Symptom>());
-    if (known.has(subject)) return;
+  add(mistake: Mistake, run = this.running): void {
+    const known = run === null ? this.ofAllRuns : (this.byRun.get(run) ?? new Map<string, Entry>());
+    if (known.has(mistake.subject)) return;
     if (run !== null) this.byRun.set(run, known);
-    const evidence = `${formatContractViolation({ message, stack: this.orDefinition(locate()) })}.`;
-    known.set(subject, { subject, evidence, remedy: consequence });
+    known.set(mistake.subject, { mistake, frames: mistake.isLocatedLater ? null : mistake.locate() });
   }
 
   has(subject: string, run: RunKey): boolean {
@@ -67,7 +77,15 @@ export class MistakeLog {
   }
 
   list(run: RunKey): readonly Symptom[] {
-    return [...new Map([...this.ofAllRuns, ...(this.byRun.get(run) ?? [])]).values()];
+    const entries = new Map([...this.ofAllRuns, ...(this.byRun.get(run) ?? [])]);
+    return [...entries.values()].map((entry) => this.toSymptom(entry));
+  }
+
+  private toSymptom(entry: Entry): Symptom {
+    const { subject, message, consequence = UNCHANGED, locate } = entry.mistake;
+    entry.frames ??= locate();
+    const evidence = `${formatContractViolation({ message, stack: this.orDefinition(entry.frames) })}.`;
+    return { subject, evidence, remedy: consequence };
   }
 
   /** These frames; without any, the place where the system was defined. */

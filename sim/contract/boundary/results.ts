@@ -70,6 +70,7 @@ export function operation(kind: string): Reader {
       reading.reject(value, `an operation, such as { kind: '${kind}' }, or null`);
       return value === undefined ? INVALID : value;
     }
+    if (typeof value.kind === 'symbol') return reading.readPart(value, 'kind', value.kind, text);
     for (const key in value) if (Number.isNaN(value[key])) reading.readPart(value, key, value[key], finite);
     return value.kind === undefined || value.kind === null ? { ...value, kind } : value;
   });
@@ -98,7 +99,9 @@ const fullJudgement = object(
 export const judgement: Reader = (value, reading) => {
   // Earlier versions recorded the result before they found that `'correct'` or `true` has no declared verdict.
   const isShort = typeof value === 'string' || typeof value === 'boolean';
-  const isLegacy = isShort && !isCorrected(findWorld(reading.args) ?? {}, 'faultyHooksWarn');
+  // They also took a verdict such as 1 as it was, and its text has another fingerprint.
+  const hasOtherType = isRecord(value) && ['number', 'boolean'].includes(typeof value.verdict);
+  const isLegacy = (isShort || hasOtherType) && !isCorrected(findWorld(reading.args) ?? {}, 'faultyHooksWarn');
   return (isLegacy ? tolerated(fullJudgement) : fullJudgement)(value, reading);
 };
 

@@ -108,6 +108,7 @@ const tree: Reader = (value, reading) => subtree(value, reading);
 const subtree = object({ process: address, children: optional(list(tree), []) });
 
 const arrow = object({ from: integer, to: integer, words: optional(texts, []) });
+const series = object({ symbol: text, tone, counts: list(number) });
 const chart = { most: number, nowUs: number, endUs: number };
 
 export const scene = maybe(
@@ -121,7 +122,7 @@ export const scene = maybe(
       ),
       messages: optionalList(object({ sequence: integer, label: text, group: optional(integer) })),
       sets: optionalList(object({ members: list(address), tone: optional(tone, 'plain') })),
-      curves: optional(object({ ...chart, series: list(object({ symbol: text, tone, counts: list(number) })) })),
+      curves: optional(object({ ...chart, title: optionalText, series: list(series) })),
       places: optional(object({ count: number, join: text, ask: texts })),
       arrows: optionalList(arrow),
       steps: optionalList(arrow),

@@ -83,7 +83,7 @@ function contentOf(input: Extract<Fact, { what: 'input' }>['input']): unknown {
 }
 
 /** Empty for a value without a kind, such as a line of a log. */
-export const kindOf = (value: unknown): string => (value as Kinded | null)?.kind ?? '';
+export const kindOf = (value: unknown): string => String((value as Kinded | null)?.kind ?? '');
 
 /** Numbers are counters, times or ids. Words and booleans are phases, so they count. */
 function changeKeys({ field, before, after }: FieldChange): readonly string[] {

@@ -17,8 +17,6 @@ test.each([
   ['setTimer', '"retry"', (ctx) => ctx.setTimer('retry', 1_000)],
   ['setTimer', '1000n', (ctx) => ctx.setTimer(retry, 1_000n)],
   ['request', '1000n', (ctx) => ctx.request(1, hello, null, 1_000n)],
-  ['setTimer', '{kind: Symbol(retry)}', (ctx) => ctx.setTimer({ kind: Symbol('retry') }, 1_000)],
-  ['send', '{kind: Symbol(hello)}', (ctx) => ctx.send(1, { kind: Symbol('hello') })],
   ['cancelTimer', '{kind: "retry"}', (ctx) => ctx.cancelTimer(retry)],
   ['complete', '{kind: "alive"}', (ctx) => ctx.complete({ kind: 'alive' })],
 ])('ctx.%s with %s gives a warning with the process, the time and the line', (effect, found, act) => {
@@ -44,10 +42,20 @@ test.each([
   ['found {kind: null}', (ctx) => ctx.send(1, { kind: null })],
   ['found null', (ctx) => ctx.setTimer(null, 1_000)],
   ['a timeout of "1s"', (ctx) => ctx.request(1, hello, null, '1s')],
+  ['ctx.setTimer with {kind: Symbol(retry)}', (ctx) => ctx.setTimer({ kind: Symbol('retry') }, 1_000)],
+  ['ctx.send with {kind: Symbol(hello)}', (ctx) => ctx.send(1, { kind: Symbol('hello') })],
+  ['ctx.request with {kind: Symbol(hello)}', (ctx) => ctx.request(1, { kind: Symbol('hello') }, null, 1_000n)],
 ])('an invalid effect ends the run, and has its line: %s', (text, act) => {
   const { breakdown } = play(withEffects(act)).report;
   expect(breakdown).toMatchObject({ rule: 'valid effects', process: 'peer-0', message: expect.stringContaining(text) });
   expect(breakdown.stack[0]).toMatch(OWN_LINE);
+});
+
+test('with an earlier version, a kind that is a symbol gives only a warning, so that its recording replays', () => {
+  const sendsSymbol = withEffects((ctx) => ctx.send(1, { kind: Symbol('hello') }));
+  const { report, mistakes } = play(sendsSymbol, OLD);
+  expect(report.run.ending).toBe('complete');
+  expect(mistakes).toEqual([expect.stringContaining('expected a kind that is a string')]);
 });
 
 const cancelsByTimer = withEffects((ctx) => {

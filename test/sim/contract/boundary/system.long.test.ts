@@ -66,6 +66,7 @@ test.each([
   ['membership.populate', undefined, 'returned undefined, expected a list of processes'],
   ['membership.populate', [null], 'returned null for [0], expected a process'],
   ['membership.scale', { leave: ['peer-2'] }, 'returned "peer-2" for leave[0], expected the address of a process'],
+  ['operations.check.make', { kind: Symbol('check') }, 'returned Symbol(check) for kind, expected a string'],
   ['judge.verdict', 'correct', 'returned "correct", expected a judgement'],
   ['properties.sane.check', 3, 'returned 3, expected null, a string, or an object with a message'],
 ])('%s cannot go on with %j', (path, value, text) => {
@@ -136,6 +137,22 @@ test('a function that has returned is found by its first use of an argument', ()
   const line = Number(/system\.long\.test\.ts:(\d+)/.exec(new Error().stack)[1]) + 1;
   const gauge = (sample) => [sample.world.size];
   expect(play(withMistake('metrics.size.gauge', is(gauge))).mistakes[0]).toContain(`system.long.test.ts:${line}:`);
+});
+
+test('the search for that line does not change the run, even if the function counts its calls', () => {
+  let count = 0;
+  const make = () => ({ kind: 'check', number: count++, key: Number.NaN });
+  const { simulation, mistakes } = play(withMistake('operations.check.make', is(make)));
+  const numbers = simulation.world.ended().map(({ operation }) => operation.number);
+  expect(mistakes).toHaveLength(1);
+  expect(numbers.slice(0, 3)).toEqual([0, 1, 2]);
+});
+
+test('with an earlier version, a verdict stays a number, because the fingerprint depends on it', () => {
+  const judge = { verdict: () => ({ verdict: 1 }), verdicts: { 1: { good: true, description: '' } } };
+  const verdictWith = (version) =>
+    play(withMistake('judge', is(judge)), version).simulation.world.ended()[0].judgement.verdict;
+  expect([verdictWith(OLD), verdictWith('')]).toEqual([1, '1']);
 });
 
 describe('a gauge that fails late', () => {
