@@ -8,17 +8,17 @@ import { InputError } from '../../loader/process/errors.ts';
 import { withRunErrors } from '../../loader/process/run-errors.ts';
 import { rethrowEngineBug } from '../../sim/base/assert.ts';
 import { indices } from '../../sim/base/collections.ts';
+import { withoutCycles } from '../../sim/base/cycles.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { formatFlow } from '../../sim/base/flow-style.ts';
 import { counted } from '../../sim/base/format.ts';
 import { listHostedCode, NondeterminismError } from '../../sim/contract/hosting.ts';
 import { runsUserCode } from '../../sim/contract/modification.ts';
 import { HIDDEN_STATE } from '../../sim/contract/strictness.ts';
-import { toCanonicalJson } from '../../sim/engine/effect-hash.ts';
 import { Simulation } from '../../sim/engine/simulation.ts';
 import { type ContractViolation, formatContractViolation, formatDuration, type Plan } from '../../sim/index.ts';
 import { datedEventText, textContextOf } from '../../sim/steps/text.ts';
-import { ContentRecorder, hasContents } from '../../sim/tools/compare/contents.ts';
+import { ContentRecorder, hasContents, serializeContents } from '../../sim/tools/compare/contents.ts';
 import { Lockstep, playableFromPlan, type Side } from '../../sim/tools/compare/lockstep.ts';
 import { eventsBetween, firstDifference, type RunDigest } from '../../sim/tools/compare/run-digest.ts';
 import type { VerifyOptions } from '../commands/comparing.ts';
@@ -233,7 +233,7 @@ const IN_CONTENTS = ' in a message or a result';
 /** The first messages or results of the last event that differ, one of each run; else null. */
 function findOtherContents(left: Side, right: Side) {
   const [one, other] = [left, right].map(({ effects }) => effects.filter(({ effect }) => hasContents(effect)));
-  const jsonOf = (fact?: Side['effects'][number]) => toCanonicalJson([fact?.effect.value]);
+  const jsonOf = (fact?: Side['effects'][number]) => serializeContents(fact?.effect);
   const index = indices(Math.max(one.length, other.length)).find((i) => jsonOf(one.at(i)) !== jsonOf(other.at(i)));
   return index === undefined ? null : [one.at(index), other.at(index)];
 }
@@ -246,7 +246,7 @@ function differenceHere({ agreed, left, right }: Lockstep): readonly string[] {
     const [one, other] = facts.map((fact) =>
       fact === undefined
         ? 'nothing more'
-        : `${world.process(fact.process).name} calls ctx.${fact.effect.kind} with ${formatFlow(fact.effect.value)}`,
+        : `${world.process(fact.process).name} calls ctx.${fact.effect.kind} with ${formatFlow(withoutCycles(fact.effect.value))}`,
     );
     const head = `  two runs in this process differ${IN_CONTENTS}, at event ${events}, at ${formatDuration(nowUs)}`;
     return [head, since, `    one run:       ${one}`, `    the other run: ${other}`];

@@ -1,3 +1,4 @@
+import { withoutCycles } from './cycles.ts';
 import { escapeLine } from './escape.ts';
 
 /** A plain value in YAML's flow style: easier to read and to wrap than JSON. */
@@ -21,13 +22,14 @@ export function formatFlowWithin(value: unknown, maxLength: number): string {
   return `${text.slice(0, end < 0 ? maxLength : end + 2)}…`;
 }
 
-/** JSON for the values of a user's code, in which a bigint is a text of digits. */
+/** JSON for the values of a user's code, in which a bigint is a text of digits, and a cycle is cut. */
 export function toJson(value: unknown, indent?: number): string {
   try {
     return JSON.stringify(value, null, indent);
   } catch {
     // A replacer is several times slower, so only values that need it get one.
-    return JSON.stringify(value, (_key, part) => (typeof part === 'bigint' ? String(part) : part), indent);
+    const replace = (_key: string, part: unknown) => (typeof part === 'bigint' ? String(part) : part);
+    return JSON.stringify(withoutCycles(value), replace, indent);
   }
 }
 

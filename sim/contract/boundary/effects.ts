@@ -138,6 +138,24 @@ export class EffectInspector {
     if (wrong !== null) this.report(effect, wrong);
   }
 
+  /**
+   * For the model checker, after a step. It has no time, and has always accepted most effects that end
+   * a run, so those get a warning.
+   * @throws ContractViolationError for a timer that is null.
+   */
+  reportInvalid(effects: readonly Effect[]): void {
+    for (const effect of effects) {
+      const invalid = findInvalidEffect(effect);
+      if (invalid === null) continue;
+      const message = `${this.findOrigin().process} ${invalid}`;
+      const locate = () => this.invalidAt.get(invalid) ?? [];
+      if (effect.kind === 'setTimer' && (effect.value ?? null) === null)
+        throw new ContractViolationError('valid effects', message, true).at(locate());
+      const consequence = 'A run would end there with a contract violation.';
+      this.log.add({ subject: `ctx.${effect.kind}`, message, consequence, locate });
+    }
+  }
+
   private report(effect: Mutable<Effect>, { found, expected, consequence, repair, hasNoRepair }: WrongArgument): void {
     const { process, timeUs } = this.findOrigin();
     const subject = `ctx.${effect.kind}`;

@@ -2,6 +2,7 @@
  * A fingerprint covers only the kinds of messages, and no result. So `verify` also hashes their
  * contents, in which a variable of a user's module shows first.
  */
+import { withoutCycles } from '../../base/cycles.ts';
 import type { Effect } from '../../contract/effect.ts';
 import { toCanonicalJson } from '../../engine/effect-hash.ts';
 import { Fingerprint, hashText } from '../../engine/fingerprint.ts';
@@ -19,6 +20,9 @@ const WITH_CONTENTS: readonly Effect['kind'][] = ['send', 'multicast', 'request'
 
 export const hasContents = ({ kind }: Effect) => WITH_CONTENTS.includes(kind);
 
+/** The message or result of an effect, as a text to compare. */
+export const serializeContents = (effect?: Effect) => toCanonicalJson([withoutCycles(effect?.value)]);
+
 /** Hashes the messages and the results of a run. */
 export class ContentRecorder {
   private readonly hash = new Fingerprint();
@@ -26,7 +30,7 @@ export class ContentRecorder {
   private events = 0;
 
   add(effect: Effect): void {
-    if (hasContents(effect)) this.hash.mix(hashText(toCanonicalJson([effect.value])));
+    if (hasContents(effect)) this.hash.mix(hashText(serializeContents(effect)));
   }
 
   /** Call it between two steps. @param events so far. */

@@ -145,6 +145,14 @@ describe('runs with the same events', () => {
     expect(out).toMatch(/one run: +greeter-0 calls ctx.send with {kind: hello, number: 0}\n.*number: 1}/);
   });
 
+  test('agree if a message refers to itself', async () => {
+    const cycle = { parts: [] };
+    cycle.parts.push(cycle);
+    const systems = numbering(() => cycle as never);
+    children((request, child) => child.emit('message', { track: trackFor(request, systems) }));
+    expect((await sim(['verify', 'few.yaml'], { env, systems })).code).toBe(0);
+  });
+
   test.each([
     [1, 0],
     [2, 3],

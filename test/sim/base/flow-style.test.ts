@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatFlow, formatFlowWithin } from '../../../sim/base/flow-style.ts';
+import { formatFlow, formatFlowWithin, toJson } from '../../../sim/base/flow-style.ts';
 
 test('values are short to read, and cut between entries', () => {
   const value = { a: [1, 'n2', 'two words'], 'b c': null, d: { e: true } };
@@ -19,4 +19,10 @@ test.each([
   [[0xff, 0x41], '{$bytes: ff41}'],
 ])('the bytes %j are shown as %s', (bytes, text) => {
   expect(formatFlow({ $bytes: Buffer.from(bytes).toString('hex') })).toBe(text);
+});
+
+test('JSON has a bigint as its digits, and ends at a cycle', () => {
+  const message = { id: 7n, self: null };
+  message.self = message;
+  expect(toJson(message)).toBe('{"id":"7","self":"(circular)"}');
 });

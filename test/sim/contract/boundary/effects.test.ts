@@ -76,11 +76,27 @@ test('with an earlier version, a message to null is blamed for the failure that 
   expect(breakdown).toMatchObject({ rule: 'valid effects', message: expect.stringContaining('ctx.send with null') });
 });
 
-test('the model checker has the same warning', async () => {
+async function check(system) {
   const { plan } = loadText('{ system: pingers, nodes: 1, duration: 9s, expect: { sane: always } }', {
-    systems: new Map([['pingers', cancelsByTimer]]),
+    systems: new Map([['pingers', system]]),
   });
   const bounds = { depth: 9, states: 99, rounds: 2, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 };
-  const { report } = await modelCheck(plan, bounds, { nowMs: () => performance.now() });
-  expect(report.warnings).toEqual([expect.stringMatching(/^peer-0 called ctx.cancelTimer with .*effects\.test\.ts/)]);
+  return (await modelCheck(plan, bounds, { nowMs: () => performance.now() })).report;
+}
+
+test('the model checker has the same warning', async () => {
+  const { warnings } = await check(cancelsByTimer);
+  expect(warnings).toEqual([expect.stringMatching(/^peer-0 called ctx.cancelTimer with .*effects\.test\.ts/)]);
+});
+
+test('the model checker warns of an effect that would end a run', async () => {
+  const { warnings } = await check(withEffects((ctx) => ctx.setTimer(retry, -1)));
+  expect(warnings).toEqual([expect.stringMatching(/^peer-0 set the timer retry to -1 us.*effects\.test\.ts/)]);
+});
+
+test.each([null, { kind: Symbol('retry') }])('the model checker cannot go on with the timer %o', async (timer) => {
+  await expect(check(withEffects((ctx) => ctx.setTimer(timer, 1_000)))).rejects.toMatchObject({
+    rule: 'valid effects',
+    text: expect.stringMatching(OWN_LINE),
+  });
 });
