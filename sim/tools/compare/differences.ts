@@ -7,20 +7,49 @@ export interface Difference {
   readonly right: unknown;
 }
 
-/** Up to `most` differences, in the order of the left value. */
+type Branch = Readonly<Record<string, unknown>>;
+
+/** Up to `max` differences, in the order of the left value. The values may refer to themselves. */
 export function findDifferences(left: unknown, right: unknown, max = 100, path = ''): readonly Difference[] {
+  return compare(left, right, max, path, new Map());
+}
+
+/** @param partners for a left object, the right ones that equal it, or with which it is being compared. */
+function compare(
+  left: unknown,
+  right: unknown,
+  max: number,
+  path: string,
+  partners: Map<object, Set<object>>,
+): readonly Difference[] {
   if (Object.is(left, right)) return [];
   if (!isBranch(left) || !isBranch(right) || Array.isArray(left) !== Array.isArray(right))
     return [{ path, left, right }];
-  if (isCollection(left) && isCollection(right)) return findDifferences([...left], [...right], max, path);
+  const known = partners.get(left) ?? new Set();
+  if (known.has(right)) return [];
+  partners.set(left, known.add(right));
+  const found = compareParts(left, right, max, path, partners);
+  // The same two objects may also stand under another path, and differ there too.
+  if (found.length > 0) known.delete(right);
+  return found;
+}
+
+function compareParts(
+  left: Branch,
+  right: Branch,
+  max: number,
+  path: string,
+  partners: Map<object, Set<object>>,
+): readonly Difference[] {
+  if (isCollection(left) && isCollection(right)) return compare([...left], [...right], max, path, partners);
   // A Date has no keys either.
   if (typeof left.toJSON === 'function' && typeof right.toJSON === 'function')
-    return findDifferences(left.toJSON(), right.toJSON(), max, path);
+    return compare(left.toJSON(), right.toJSON(), max, path, partners);
   const found: Difference[] = [];
   for (const key of new Set([...Object.keys(left), ...Object.keys(right)])) {
     if (found.length >= max) break;
     const below = path === '' ? key : `${path}.${key}`;
-    found.push(...findDifferences(left[key], right[key], max - found.length, below));
+    found.push(...compare(left[key], right[key], max - found.length, below, partners));
   }
   return found;
 }
@@ -30,6 +59,6 @@ function isCollection(value: unknown): value is Iterable<unknown> {
   return value instanceof Set || value instanceof Map;
 }
 
-function isBranch(value: unknown): value is Readonly<Record<string, unknown>> {
+function isBranch(value: unknown): value is Branch {
   return typeof value === 'object' && value !== null;
 }

@@ -2,7 +2,9 @@
  * The arguments of scripted operations. A scenario must state all that a workload has drawn or
  * numbered, or the removal of one entry would change the others.
  */
+
 import { leavesOf, mapValues } from '../../base/collections.ts';
+import { toJson } from '../../base/flow-style.ts';
 import type { Kinded, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { OperationSpec } from '../../contract/system.ts';
 import type { OperationRecord, World } from '../../contract/world.ts';
@@ -46,7 +48,7 @@ export function inferArguments({ operation, issuer }: OperationRecord, simulatio
   return Object.fromEntries(Object.entries(findOwnFields(operation, spec)).filter((each) => isValid(spec, ...each)));
 }
 
-const isSame = (made: Kinded | null, operation: Kinded) => JSON.stringify(made) === JSON.stringify(operation);
+const isSame = (made: Kinded | null, operation: Kinded) => toJson(made) === toJson(operation);
 
 const isValid = (spec: OperationSpec<ProtocolTypes>, key: string, value: unknown) =>
   spec.arguments.shape[key].safeParse(value).success;

@@ -1,6 +1,7 @@
 /** Follows the item that a violation names, such as a key or a message id, through all processes. */
 
 import { indices } from '../../base/collections.ts';
+import { toJson } from '../../base/flow-style.ts';
 import type { RunStep } from '../../steps/recorder.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 
@@ -58,14 +59,12 @@ export function changesItem(before: unknown, after: unknown, item: Item): boolea
   if (before === after) return false;
   if (Array.isArray(before) && Array.isArray(after)) {
     const only = (list: readonly unknown[], other: ReadonlySet<unknown>) =>
-      JSON.stringify(list.filter((each) => !other.has(each) && mentions(each, item)));
+      toJson(list.filter((each) => !other.has(each) && mentions(each, item)));
     return only(before, new Set(after)) !== only(after, new Set(before));
   }
   if (!isBranch(before) || !isBranch(after)) return mentions(before, item) || mentions(after, item);
   return Object.keys({ ...before, ...after }).some((key) =>
-    item.has(key)
-      ? JSON.stringify(before[key]) !== JSON.stringify(after[key])
-      : changesItem(before[key], after[key], item),
+    item.has(key) ? toJson(before[key]) !== toJson(after[key]) : changesItem(before[key], after[key], item),
   );
 }
 

@@ -4,6 +4,7 @@
  * stored a belief on which the result rests.
  */
 
+import { toJson } from '../../base/flow-style.ts';
 import { stepOf } from '../../contract/context.ts';
 import type { Effect } from '../../contract/effect.ts';
 import { Stream } from '../../random/stream.ts';
@@ -32,9 +33,7 @@ function findOriginsOfStep({ step, fact }: ExplainedStep, { plan, history, conte
   const outputsIn = (state: unknown) => {
     try {
       const { effects } = stepOf(machine, state, fact.input, { ...environment, random: new Stream(0) });
-      return JSON.stringify(
-        effects.flatMap(({ kind, target, value }) => (OUTPUTS.has(kind) ? [kind, target, value] : [])),
-      );
+      return toJson(effects.flatMap(({ kind, target, value }) => (OUTPUTS.has(kind) ? [kind, target, value] : [])));
     } catch {
       // The handler need not expect this input in an earlier state.
       return null;

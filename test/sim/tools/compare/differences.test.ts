@@ -17,6 +17,21 @@ describe('differences of values', () => {
     );
   });
 
+  test('of values that refer to themselves are found once', () => {
+    const createLoop = (count: number) => {
+      const loop = { self: {}, count };
+      return Object.assign(loop, { self: loop });
+    };
+    expect(findDifferences(createLoop(1), createLoop(1))).toEqual([]);
+    expect(findDifferences(createLoop(1), createLoop(2))).toEqual([{ path: 'count', left: 1, right: 2 }]);
+  });
+
+  test('of a part that two fields share are found under both', () => {
+    const [one, other] = [{ count: 1 }, { count: 2 }];
+    const paths = findDifferences({ a: one, b: one }, { a: other, b: other }).map(({ path }) => path);
+    expect(paths).toEqual(['a.count', 'b.count']);
+  });
+
   property.prop({ a: fc.jsonValue(), b: fc.jsonValue() }, { numRuns: runs(100) })(
     'there are some exactly if the values are not the same',
     ({ a, b }) => {
