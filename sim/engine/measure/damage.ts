@@ -8,9 +8,10 @@ import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { FaultPeriod, System } from '../../contract/system.ts';
 import { checkProperty, type Violation } from '../../contract/violation.ts';
 import { followsFaults } from '../../scenario/deadlines.ts';
-import type { Plan } from '../../scenario/plan.ts';
+import type { Plan, Requirement } from '../../scenario/plan.ts';
 import type { SimulatedWorld } from '../simulated-world.ts';
 import type { PendingJoin } from './joins.ts';
+import { SELECTION } from './read-set.ts';
 import { Reader } from './reader.ts';
 
 export interface SystemState<P extends ProtocolTypes> {
@@ -22,7 +23,8 @@ export interface SystemState<P extends ProtocolTypes> {
 export class DamageCheck<P extends ProtocolTypes> {
   /** The names of the properties that must hold. */
   goals: readonly string[];
-  private readonly hasOwnGoals: boolean;
+  private readonly statedGoals: readonly string[];
+  private readonly invariants: readonly string[];
   private readonly system: System<P>;
   private readonly state: SystemState<P>;
   private readonly readers = new Map<string, Reader<P>>();
@@ -30,8 +32,9 @@ export class DamageCheck<P extends ProtocolTypes> {
   constructor(plan: Plan<P>, state: SystemState<P>) {
     this.system = plan.system;
     this.state = state;
-    this.goals = listGoals(plan);
-    this.hasOwnGoals = this.isDefined;
+    this.statedGoals = listGoals(plan);
+    this.goals = this.statedGoals;
+    this.invariants = listInvariants(plan);
   }
 
   /** False if nothing says what "in order" means. */
@@ -40,14 +43,28 @@ export class DamageCheck<P extends ProtocolTypes> {
   }
 
   /**
-   * Without any goal, the run itself is the model: a property that has held before the first fault must hold again.
+   * Without a stated goal, the run itself is the model: a property that has held before the first fault must hold again.
    * It is asked at the start and at that fault, since a write or a lost packet may have broken it for a moment.
    */
-  adoptTrueProperties(): void {
-    if (this.hasOwnGoals) return;
-    this.goals = listStateProperties(this.system).filter(
-      (name) => this.goals.includes(name) || this.check(name) === null,
-    );
+  chooseGoals(): void {
+    const stated = this.statedGoals.filter((name) => !this.inspect(name).selectsResults);
+    const isStated = stated.length > 0 || this.system.describeRecovery !== undefined;
+    this.goals = isStated ? stated : listStateProperties(this.system).filter((name) => this.isAdopted(name));
+  }
+
+  private isAdopted(name: string): boolean {
+    const { holds, selectsResults } = this.inspect(name);
+    if (selectsResults) return false;
+    // An invariant is not broken for a moment: a bug has violated it, and no fault is to blame.
+    return holds || (this.goals.includes(name) && !this.invariants.includes(name));
+  }
+
+  /** A check that calls `resultsOf` is about results, also if it does not declare that. */
+  private inspect(name: string) {
+    const { world } = this.state;
+    world.reads = 0;
+    const holds = this.check(name) === null;
+    return { holds, selectsResults: (world.reads & SELECTION) !== 0 };
   }
 
   /** What is in order, such as "the ring is ideal". Null while something is broken. */
@@ -119,6 +136,13 @@ function listGoals<P extends ProtocolTypes>({ system, expect }: Plan<P>): readon
   return listStateProperties(system).filter((name) =>
     name === convergesTo ? describeRecovery === undefined : hasDeadline(name),
   );
+}
+
+/** The properties that the scenario expects to hold from the start on, or to show a bug. */
+function listInvariants({ expect }: Pick<Plan, 'expect'>): readonly string[] {
+  const isInvariant = (requirement: Requirement) =>
+    requirement.kind === 'always' ? requirement.fromUs === 0 : ['violated', 'violated for good'].includes(requirement.kind);
+  return expect.filter(({ requirement }) => isInvariant(requirement)).map(({ subject }) => subject.name);
 }
 
 /** A wrong result stays wrong, so a property about results says nothing about a repair. */

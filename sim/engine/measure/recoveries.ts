@@ -189,7 +189,7 @@ export class Recoveries<P extends ProtocolTypes> extends EnginePart<P> {
   begin(): void {
     if (!this.expectsFaults) return;
     try {
-      this.check.adoptTrueProperties();
+      this.check.chooseGoals();
     } catch (error) {
       // A check may need more than the initial states. `beforeFault` asks it again.
       if (!(error instanceof ContractViolationError)) throw error;
@@ -198,7 +198,7 @@ export class Recoveries<P extends ProtocolTypes> extends EnginePart<P> {
 
   /** A fault or a change by churn may follow. */
   beforeFault(): void {
-    if (this.isOn && this.engine.lastDisturbanceUs === null) this.guard(() => this.check.adoptTrueProperties());
+    if (this.isOn && this.engine.lastDisturbanceUs === null) this.guard(() => this.check.chooseGoals());
   }
 
   /** A fault has begun or ended. */
