@@ -17,7 +17,7 @@ import { findMovedEntry, listEntries } from '../sim/recording/moved-entries.ts';
 import { isRepeatable, withRecordedOutputs } from '../sim/recording/outputs.ts';
 import type { Recording } from '../sim/recording/recording.ts';
 import { compareRuns, losesRealRun, rerecordAll } from '../sim/recording/rerecord.ts';
-import { formatRecordingProblem, locateInBlock, locatePath } from '../sim/recording/source-location.ts';
+import { formatRecordingProblem, locateInBlock, locatePath, type RecordingProblem } from '../sim/recording/source-location.ts';
 import { formatProblems, loadScenario, type Problem } from '../sim/scenario/load.ts';
 import { parseYaml } from '../sim/scenario/syntax/document.ts';
 import { findChangedTexts } from '../sim/scenario/syntax/prose.ts';
@@ -143,19 +143,17 @@ function locateInDraft({ file, written, given }: Draft, problems: readonly Probl
  * @param readSource by default, the code that a step quotes is not compared with its file.
  */
 export function completeDraft(
-  { file, written, given }: Draft,
+  draft: Draft,
   plan: Plan,
   context: FileContext,
   readSource: ReadSource = () => undefined,
 ): Recording {
+  const { file, written, given } = draft;
   const { exercise } = createLesson(given, '');
   const updated = withRunErrors({ seed: plan.seed }, file, () => {
-    const placed = (exercise && validateExercise(exercise, plan.system)) ?? placeStops(given, plan);
-    if ('what' in placed) return placed;
-    const recorded = rerecordAll(placed, plan, packageJson.version);
+    const recorded = (exercise && validateExercise(exercise, plan.system)) ?? recordWithStops(draft, plan, context);
     if ('what' in recorded || losesRealRun(recorded, given)) return recorded;
     return (
-      findMovedEntry(placed, recorded, written) ??
       validateAnswers(recorded, plan.system) ??
       validateFigures(recorded, plan, readSource) ??
       withFailedExpectations(given, recorded, plan)
@@ -168,6 +166,32 @@ export function completeDraft(
       `note: ${escapeLine(file)}: its scenario has no "expect", so nothing checks that the run still shows what the notes say\n`,
     );
   return updated;
+}
+
+/** A draft names no version. So one that plays only with the recoveries of 0.18.0 still gets those. */
+function recordWithStops(draft: Draft, plan: Plan, { warn }: FileContext): Recording | RecordingProblem {
+  const { file, written, given } = draft;
+  const recorded = recordPlaced(draft, placeStops(given, plan), plan);
+  const namesRecovery = listEntries(given).some((entry) => entry.kind === 'bookmark' && entry.at !== undefined);
+  if (!('what' in recorded) || !namesRecovery) return recorded;
+  const oldPlan: Plan = { ...plan, uncorrected: [...(plan.uncorrected ?? []), 'stepsEndAtRecovery'] };
+  const old = recordPlaced(draft, placeStops(given, oldPlan), plan);
+  if ('what' in old) return recorded;
+  warn?.(`warning: ${escapeLine(formatRecordingProblem(file, written, recorded))}\n`);
+  warn?.('  note: so each `at: recovery` stands where version 0.18.0 put it\n');
+  warn?.('  hint: with `version: 0.18.0` in the scenario, the steps say "Recovered" there too\n');
+  return old;
+}
+
+function recordPlaced(
+  { written, given }: Draft,
+  placed: Recording | RecordingProblem,
+  plan: Plan,
+): Recording | RecordingProblem {
+  if ('what' in placed) return placed;
+  const recorded = rerecordAll(placed, plan, packageJson.version);
+  if ('what' in recorded || losesRealRun(recorded, given)) return recorded;
+  return findMovedEntry(placed, recorded, written) ?? recorded;
 }
 
 /** A teacher who has recorded this very run has seen it, and may mean to show a failed expectation. */

@@ -100,6 +100,18 @@ test('a changed run without the recovery drops the bookmark with a note', async 
   expect(await change('--set', 'faults=[]')).toEqual({ code: 0, err, bookmarks: [] });
 });
 
+// Version 0.18.0 played these drafts, since its recovery did not wait for degraded links.
+test.each([
+  ['never comes', '1h', []],
+  ['comes after the next entry', '30s', [stop('25s')]],
+])('a recovery that %s stands where version 0.18.0 put it, with a warning', async (_, lasts, next) => {
+  const scenario = ring(`{ at: 1s, degrade: { nodes: 1, loss: 1%, for: ${lasts} } }, ${FIRST}`);
+  const moments = [stop('recovery'), ...next];
+  const pinned = await place(scenario.replace('{', '{ version: 0.18.0,'), ...moments);
+  expect(await place(scenario, ...moments)).toEqual(pinned);
+  expect(await replay('--quiet')).toMatchObject({ code: 0, err: expect.stringContaining('version: 0.18.0') });
+});
+
 test('the fault may be an injection, and an entry without a time follows the recovery', async () => {
   const moments = [`inject: crash, at: 2s, ${CRASH}`, stop('recovery'), `inject: b, ${CRASH.replace('5', '9')}`];
   expect(await place(ring(''), ...moments)).toEqual([2e6, first, first]);
