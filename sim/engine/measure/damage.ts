@@ -9,6 +9,7 @@ import type { FaultPeriod, System } from '../../contract/system.ts';
 import { checkProperty, type Violation } from '../../contract/violation.ts';
 import { followsFaults } from '../../scenario/deadlines.ts';
 import type { Plan, Requirement } from '../../scenario/plan.ts';
+import type { ProcessRecord } from '../processes/process-record.ts';
 import type { SimulatedWorld } from '../simulated-world.ts';
 import type { PendingJoin } from './joins.ts';
 import { SELECTION } from './read-set.ts';
@@ -17,6 +18,7 @@ import { Reader } from './reader.ts';
 export interface SystemState<P extends ProtocolTypes> {
   readonly world: SimulatedWorld<P>;
   readonly judgeState: unknown;
+  readonly processes: readonly ProcessRecord<P>[];
   readonly joins: { readonly pending: ReadonlyMap<Address, PendingJoin> };
 }
 
@@ -85,7 +87,7 @@ export class DamageCheck<P extends ProtocolTypes> {
   }
 
   private findOtherDamage(fault: FaultPeriod): string | null {
-    return this.findViolation() ?? this.findOutage() ?? this.findUnfinishedJoin(fault);
+    return this.findViolation() ?? this.findOutage() ?? this.findUnfinishedJoin(fault) ?? this.findUnfinishedLeave();
   }
 
   private findViolation(): string | null {
@@ -123,6 +125,12 @@ export class DamageCheck<P extends ProtocolTypes> {
       if (startedAtUs >= fromUs) return `${name} has not joined`;
     }
     return null;
+  }
+
+  /** A process that leaves gracefully does its damage only when it stops. */
+  private findUnfinishedLeave(): string | null {
+    const leaving = this.state.processes.find(({ live, isLeaving }) => live && isLeaving);
+    return leaving === undefined ? null : `${leaving.name} has not left yet`;
   }
 }
 

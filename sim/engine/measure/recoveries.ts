@@ -208,7 +208,8 @@ export class Recoveries<P extends ProtocolTypes> extends EnginePart<P> {
     if (!this.isKnown) return;
     const { nowUs, events, history } = this.engine;
     const { last } = this;
-    const hasChangedNow = (each: ProcessRecord) => (each.live ? each.startedAtUs : each.stoppedAtUs) === nowUs;
+    const hasChangedNow = ({ live, isLeaving, startedAtUs, stoppedAtUs }: ProcessRecord) =>
+      live ? isLeaving || startedAtUs === nowUs : stoppedAtUs === nowUs;
     const isOverlapping = last !== null && last.confirmedUs >= nowUs;
     const earlier = isOverlapping ? last : { startUs: nowUs, changesMembers: false, calmUs: 0, previous: last };
     this.last = {
@@ -346,9 +347,10 @@ export class Recoveries<P extends ProtocolTypes> extends EnginePart<P> {
 
 const OPEN = { recoveredUs: null, confirmedUs: Infinity, order: '' } as const;
 
-/** The recovery from the fault at that time. Null if there was none, as for a process that has stopped by itself. */
+/** The recovery during which a process stopped at that time. Null if there was none, as when it stops by itself. */
 function findEntryAt(us: number | null, last: Entry): Entry | null {
+  if (us === null) return null;
   let entry: Entry | null = last;
-  while (entry !== null && us !== null && entry.startUs > us) entry = entry.previous;
-  return entry !== null && us !== null && entry.changesMembers && us <= entry.changedUs ? entry : null;
+  while (entry !== null && entry.startUs > us) entry = entry.previous;
+  return entry?.changesMembers && us <= (entry.recoveredUs ?? Infinity) ? entry : null;
 }

@@ -210,8 +210,14 @@ describe('in the five systems', () => {
     expect(times).toEqual([expect.toSatisfy((seconds) => seconds >= 0.01 && seconds < 0.2)]);
   });
 
-  test.each([8, 50])('the join of a peer in a ring of %i lasts until its neighbours know it', (nodes) => {
-    const text = `{ system: chord, variant: paper, nodes: ${nodes}, duration: 40s, script: { at: 2s, join: 1 },
+  // A peer that leaves first notifies its neighbours, so the ring is still ideal when the leave begins.
+  test.each([
+    ['join: 1', 8],
+    ['join: 1', 50],
+    ['leave: n3', 8],
+    ['leave: n3', 50],
+  ])('the recovery from `%s` in a ring of %i lasts until the ring is ideal', (change, nodes) => {
+    const text = `{ system: chord, variant: paper, nodes: ${nodes}, duration: 40s, script: { at: 2s, ${change} },
       config: { idBits: 10, stabilize: 1s, fixFingers: 100ms }, measure: { metrics: [convergence time] }, check: event }`;
     const { recoveries, values } = report(text);
     const { value } = values.find(({ name }) => name === 'convergence time');
