@@ -42,13 +42,16 @@ export function explainOpenRecovery(simulation: Simulation): string | null {
   return recoveries.describeOrder() === null ? recoveries.describeDamage() : 'the damage keeps coming back';
 }
 
-/** For each recovery. A request that spans two of them counts in the first. */
+/** For each recovery. A request that spans several counts in the first that needed a repair, since the others are not shown. */
 export function countFailedRequests(all: readonly Span[], simulation: Simulation): readonly number[] {
   const counts = all.map(() => 0);
   for (const requests of [simulation.recoveries.failedRequests, listOverdue(simulation)]) {
     for (const { startUs, endUs } of requests) {
-      const index = firstIndex(all.length, (each) => (all[each].recoveredUs ?? Infinity) >= startUs);
-      if (index < all.length && all[index].startUs <= endUs) counts[index]++;
+      const first = firstIndex(all.length, (each) => (all[each].recoveredUs ?? Infinity) >= startUs);
+      const end = firstIndex(all.length, (each) => all[each].startUs > endUs);
+      if (first >= end) continue;
+      const repaired = all.slice(first, end).findIndex(neededRepair);
+      counts[first + Math.max(0, repaired)]++;
     }
   }
   return counts;

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { countFailedRequests } from '../../../sim/report/recoveries.ts';
+
+/** @param recoveries pairs of a start and an end, like the failed request. */
+function count(recoveries, [startUs, endUs]) {
+  const run = { recoveries: { failedRequests: [{ startUs, endUs }] }, world: { pending: () => [] } };
+  return countFailedRequests(
+    recoveries.map(([startUs, recoveredUs]) => ({ startUs, recoveredUs })),
+    run as never,
+  );
+}
+
+const TWO = [
+  [10, 20],
+  [30, null],
+];
+
+test.each([
+  ['ends before the first fault', [1, 9], [0, 0]],
+  ['begins before a fault, and ends after it', [9, 11], [1, 0]],
+  ['begins during a recovery, and ends after it', [19, 25], [1, 0]],
+  ['lies between two recoveries', [21, 29], [0, 0]],
+  ['spans two recoveries', [19, 31], [1, 0]],
+  ['lies in a recovery without an end', [90, 99], [0, 1]],
+])('a failed request that %s', (_, request, counts) => {
+  expect(count(TWO, request)).toEqual(counts);
+});
+
+test('a fault that needed no repair, and so has no sentence, does not take a failed request from the next one', () => {
+  const recoveries = [
+    [10, 10],
+    [12, 20],
+  ];
+  expect(count(recoveries, [9, 13])).toEqual([0, 1]);
+  expect(count(recoveries, [9, 11])).toEqual([1, 0]);
+});
