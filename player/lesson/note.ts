@@ -5,7 +5,7 @@ const TAB_COLUMNS = 4;
 const MIN_WRAPPED_COLUMNS = 60;
 /** Indentation, or the gap between two columns of a table. Some authors put two spaces after a sentence. */
 const LAYOUT = /^ |[^.!?] {2}| \| /;
-const LIST_ITEM = /^([-*•]|\d[.):]) /;
+const LIST_ITEM = /^([-*•]|\d{1,2}[.):]) /;
 
 /** The lines of a note with their indentation. Tabs become spaces, so that both UIs align them alike. */
 export function splitLines(note: string): readonly string[] {
