@@ -17,7 +17,12 @@ import { findMovedEntry, listEntries } from '../sim/recording/moved-entries.ts';
 import { isRepeatable, withRecordedOutputs } from '../sim/recording/outputs.ts';
 import type { Recording } from '../sim/recording/recording.ts';
 import { compareRuns, losesRealRun, rerecordAll } from '../sim/recording/rerecord.ts';
-import { formatRecordingProblem, locateInBlock, locatePath, type RecordingProblem } from '../sim/recording/source-location.ts';
+import {
+  formatRecordingProblem,
+  locateInBlock,
+  locatePath,
+  type RecordingProblem,
+} from '../sim/recording/source-location.ts';
 import { formatProblems, loadScenario, type Problem } from '../sim/scenario/load.ts';
 import { parseYaml } from '../sim/scenario/syntax/document.ts';
 import { findChangedTexts } from '../sim/scenario/syntax/prose.ts';

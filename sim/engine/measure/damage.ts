@@ -149,7 +149,9 @@ function listGoals<P extends ProtocolTypes>({ system, expect }: Plan<P>): readon
 /** The properties that the scenario expects to hold from the start on, or to show a bug. */
 function listInvariants({ expect }: Pick<Plan, 'expect'>): readonly string[] {
   const isInvariant = (requirement: Requirement) =>
-    requirement.kind === 'always' ? requirement.fromUs === 0 : ['violated', 'violated for good'].includes(requirement.kind);
+    requirement.kind === 'always'
+      ? requirement.fromUs === 0
+      : ['violated', 'violated for good'].includes(requirement.kind);
   return expect.filter(({ requirement }) => isInvariant(requirement)).map(({ subject }) => subject.name);
 }
 

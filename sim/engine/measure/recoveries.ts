@@ -62,8 +62,8 @@ interface Entry extends Recovery {
   readonly operations: number;
   /** Whether a check has found damage since `changedUs`. */
   readonly wasDamaged: boolean;
-  /** Whether one of its faults has stopped or started a process. That change has no end. */
-  readonly changesMembers: boolean;
+  /** Whether one of its faults stays in effect: it has stopped or started a process, or hit its clock or disk. */
+  readonly isEndless: boolean;
   /** The longest time in order after which a stopped process has done damage again. */
   readonly calmUs: number;
   readonly previous: Entry | null;
@@ -208,10 +208,8 @@ export class Recoveries<P extends ProtocolTypes> extends EnginePart<P> {
     if (!this.isKnown) return;
     const { nowUs, events, history } = this.engine;
     const { last } = this;
-    const hasChangedNow = ({ live, isLeaving, startedAtUs, stoppedAtUs }: ProcessRecord) =>
-      live ? isLeaving || startedAtUs === nowUs : stoppedAtUs === nowUs;
     const isOverlapping = last !== null && last.confirmedUs >= nowUs;
-    const earlier = isOverlapping ? last : { startUs: nowUs, changesMembers: false, calmUs: 0, previous: last };
+    const earlier = isOverlapping ? last : { startUs: nowUs, isEndless: false, calmUs: 0, previous: last };
     this.last = {
       ...earlier,
       ...OPEN,
@@ -219,7 +217,7 @@ export class Recoveries<P extends ProtocolTypes> extends EnginePart<P> {
       event: events,
       operations: history.length,
       wasDamaged: false,
-      changesMembers: earlier.changesMembers || subjects.some(hasChangedNow),
+      isEndless: earlier.isEndless || subjects.some((each) => this.hasEndlessFault(each)),
     };
     this.isWatching = this.lastingFault === null;
     this.checkedUs = -Infinity;
@@ -273,6 +271,13 @@ export class Recoveries<P extends ProtocolTypes> extends EnginePart<P> {
     else if (!last.wasDamaged) this.last = { ...last, wasDamaged: true };
   }
 
+  private hasEndlessFault({ live, isLeaving, startedAtUs, stoppedAtUs, disk, hostRecord }: ProcessRecord): boolean {
+    const { nowUs } = this.engine;
+    if (!live) return stoppedAtUs === nowUs;
+    const isSkewed = hostRecord.faults.some(({ args }) => args.kind === 'skew');
+    return startedAtUs === nowUs || isLeaving || isSkewed || disk !== null;
+  }
+
   /** The recovery that this event follows from, or null. */
   private findCulprit({ kind, peer, operation, bornUs }: ScheduledEvent, last: Entry): Entry | null {
     const { nowUs, processes } = this.engine;
@@ -287,16 +292,16 @@ export class Recoveries<P extends ProtocolTypes> extends EnginePart<P> {
     // A message or a timer from the time of the fault.
     if (last.startUs <= bornUs && bornUs <= last.changedUs) return last;
     // Until the fault shows, any step may be the one that notices it: for as long again as it has lasted.
-    const lastedUs = last.changesMembers ? Infinity : last.changedUs - last.startUs;
+    const lastedUs = last.isEndless ? Infinity : last.changedUs - last.startUs;
     return !last.wasDamaged && nowUs <= last.changedUs + Math.min(lastedUs, MAX_LATE_EFFECT_US) ? last : null;
   }
 
   /** The later recoveries become part of that one, since their faults overlap with its damage. */
   private reopen(culprit: Entry, last: Entry): void {
-    const { startUs, recoveredUs, changesMembers, wasDamaged, previous } = culprit;
-    const absentUs = changesMembers && wasDamaged ? this.engine.nowUs - (recoveredUs as number) : 0;
+    const { startUs, recoveredUs, isEndless, wasDamaged, previous } = culprit;
+    const absentUs = isEndless && wasDamaged ? this.engine.nowUs - (recoveredUs as number) : 0;
     const calmUs = Math.max(culprit.calmUs, absentUs);
-    this.last = { ...last, ...OPEN, startUs, changesMembers, wasDamaged: true, calmUs, previous };
+    this.last = { ...last, ...OPEN, startUs, isEndless, wasDamaged: true, calmUs, previous };
   }
 
   private findLastingFault(): string | null {
@@ -352,5 +357,5 @@ function findEntryAt(us: number | null, last: Entry): Entry | null {
   if (us === null) return null;
   let entry: Entry | null = last;
   while (entry !== null && entry.startUs > us) entry = entry.previous;
-  return entry?.changesMembers && us <= (entry.recoveredUs ?? Infinity) ? entry : null;
+  return entry?.isEndless && us <= (entry.recoveredUs ?? Infinity) ? entry : null;
 }

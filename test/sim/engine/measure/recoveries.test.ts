@@ -225,6 +225,15 @@ describe('in the five systems', () => {
     expect(recoveries[0].recoveredUs - 2 * SECOND - value).toSatisfy((lateUs) => lateUs >= 0 && lateUs <= 0.2 * SECOND);
   });
 
+  test("a clock that jumps does its damage later, when the peer's lists expire", () => {
+    const { recoveries, values } = report(`{ system: gossip, variant: hardened, nodes: 5, duration: 2m,
+      config: { t1: 10s, t2: 1s, suspicion: 30s, expiry: 40s }, faults: { at: 80s, skew: { nodes: n1, by: 60s } },
+      measure: { metrics: [convergence time] }, check: event }`);
+    const { value } = values.find(({ name }) => name === 'convergence time');
+    expect(value).toBeGreaterThan(SECOND);
+    expect(recoveries).toMatchObject([{ startUs: 80 * SECOND, recoveredUs: 80 * SECOND + value }]);
+  });
+
   test('a system that only waits for the end of a pause needs as long as the pause', () => {
     const { recoveries } = report(`{ system: news, variant: described, nodes: 3, duration: 40s,
       workload: { read: { rate: 2/s } }, faults: { at: 5s, pause: { nodes: database, for: 20s } } }`);
