@@ -4,6 +4,7 @@
 
 import { predates } from '../player/script-version.ts';
 import type { Controls } from './controls.ts';
+import { keyLabel } from './keys/bindings.ts';
 import type { ScriptStep } from './keys/script.ts';
 
 export class ScriptRunner {
@@ -28,7 +29,8 @@ export class ScriptRunner {
   }
 
   /** Otherwise the speed of the computer would decide whether `Y` finds a cause. */
-  private get awaitsExplanation(): boolean {
+  private awaitsExplanation(key: string): boolean {
+    if (key !== keyLabel('without cause')) return false;
     const { explanation, script } = this.dashboard.ui;
     return explanation?.isFinal === false && !predates(script, 'recoveries and causes');
   }
@@ -39,10 +41,11 @@ export class ScriptRunner {
     const { player, driver } = dashboard.session;
     while (!this.isOver && nowMs >= this.waitUntilMs) {
       if (player.isSeeking || driver.isSearching || driver.pace.steps !== undefined) return;
-      if (dashboard.session.isComparing || this.awaitsExplanation) return;
+      if (dashboard.session.isComparing) return;
       const step = this.steps[this.next];
       switch (step.kind) {
         case 'key':
+          if (this.awaitsExplanation(step.key)) return;
           this.next++;
           dashboard.press(step.key);
           break;

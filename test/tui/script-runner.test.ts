@@ -20,3 +20,14 @@ test.each([
   });
   expect(view().timeline.injections.map(({ label }) => label)).toEqual(labels);
 });
+
+test('other keys and waits go on while an explanation grows, so a cast keeps its times', () => {
+  const { dashboard, clock } = openScenario(SCENARIO, { script: { version: '0.19.0' } });
+  const keys = ['!', 'y', 'pagedown'].map((key) => ({ kind: 'key', key }) as const);
+  const runner = new ScriptRunner([...keys, { kind: 'wait', ms: 0 }], dashboard);
+  clock.passUntil(() => {
+    runner.go(clock.now());
+    return runner.isOver;
+  });
+  expect(dashboard.ui.explanation?.isFinal).toBe(false);
+});
