@@ -49,7 +49,7 @@ export class Reader<P extends ProtocolTypes> {
     copiesByProperty.set(property, this.copies);
   }
 
-  /** The reader's list of these records. It is made anew after a rewind, or if the reader has changed its end. */
+  /** The reader's list of these records. It is rebuilt after a rewind, or if the reader has changed its end. */
   readEnded(ended: readonly OperationRecord<P>[]): readonly OperationRecord<P>[] {
     if (!this.isPrefixOf(ended)) this.list = [];
     for (let i = this.list.length; i < ended.length; i++) this.list.push(this.read(ended[i]));
