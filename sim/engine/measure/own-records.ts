@@ -14,6 +14,8 @@ import { LogicalEnd } from './logical-end.ts';
 /** What a property gets for a record. Before 0.19.0, it was the `original` without any protection. */
 export type RecordAccess = 'copy' | 'loan' | 'original';
 
+const MAX_RECORDS_LENT_AGAIN = 200;
+
 export class OwnRecords {
   /** The property's copies, by the original. */
   private readonly copies = new WeakMap<OperationRecord, OperationRecord>();
@@ -21,6 +23,15 @@ export class OwnRecords {
   private readonly changed = new WeakSet<OperationRecord>();
   /** The originals that the running call has borrowed, each with its fields from before the loan. */
   private readonly loans = new Map<OperationRecord, OperationRecord>();
+  private hasChangedAny = false;
+
+  /**
+   * Whether a call must borrow the whole list of ended records again. That makes a run quadratic. So
+   * of a long list, a property that has never changed a record borrows only those that are new to it.
+   */
+  mustBorrowAll(length: number): boolean {
+    return this.hasChangedAny || length <= MAX_RECORDS_LENT_AGAIN;
+  }
 
   read<Record extends OperationRecord>(record: Record, access: RecordAccess): Record {
     if (access === 'original') return record;
@@ -46,6 +57,7 @@ export class OwnRecords {
       if (!isSameRecord(record, before)) {
         this.copies.set(record, copyRecord(record));
         this.changed.add(record);
+        this.hasChangedAny = true;
         for (const field of Object.keys(record)) Reflect.deleteProperty(record, field);
       }
       for (const [field, value] of Object.entries(before)) Reflect.set(record, field, value);

@@ -139,6 +139,32 @@ describe('with a judge that keeps records', () => {
     };
     expect(listFailed({ remembers, intact })).toEqual([]);
   });
+
+  describe('in a long run', () => {
+    const workload = [{ work: { rate: '100/s' } }];
+    const runLong = (checks: object) => {
+      const expectations = Object.keys(checks).map((name) => ({ [name]: 'always' }));
+      return simulate(withChecks(system, [checks]), { duration: '5s', workload, expect: expectations }).finish();
+    };
+
+    test('a property that changes nothing keeps its list, so that the run need not take quadratic time', () => {
+      const lists = new Set();
+      const collects = (world) => void (world.ended().length > 250 && lists.add(world.ended()));
+      const findsLast = (world, { ended }) => ended.length === 0 || world.ended().includes(ended.at(-1));
+      expect(runLong({ collects, findsLast }).failures).toEqual([]);
+      expect(lists.size).toBe(1);
+    });
+
+    test.each([
+      ['an older record, from the start', (ended) => ended.at(-10)],
+      ['a new record, late', (ended) => (ended.length > 250 ? ended.at(-1) : undefined)],
+    ])('a change of %s reaches no other code', (_, select) => {
+      const meddler = (world) => void Object.assign(select(world.ended()) ?? {}, { isSeen: true });
+      const run = runLong({ meddler, other: (world) => !world.ended().some(isChanged) });
+      expect(run.operations.length).toBeGreaterThan(300);
+      expect(run.failures).toEqual([]);
+    });
+  });
 });
 
 test('before 0.19.0, other properties saw what one had assigned', () => {
