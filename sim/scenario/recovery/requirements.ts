@@ -8,12 +8,15 @@ import { asRawMap, durationText, entriesOf, isRawMap, type RawMap, readDuration 
 import { type Path, type Tree, toRawValue, treeAt } from '../syntax/tree.ts';
 import { formatFlow } from './lines.ts';
 
+/** If the text names a start, such as a fault, a deadline from the start of the run would mean something else. */
+const WITHOUT_START = /^(eventually|stable)( [a-z]+)?( \d\S*)?$/;
+
 /** @param path of an invalid value. @returns null if it is not the requirement of a property, or none of these guesses. */
 export function requirementHint(path: Path, root: Tree, schema: Schema, system: System): string | null {
   const [name, tree] = [String(path.at(-1)), treeAt(root, path)];
   if (path[0] !== 'expect' || tree === undefined || !Object.hasOwn(propertiesOf(system), name)) return null;
   const [value, scenario] = [toRawValue(tree), asRawMap(toRawValue(root))];
-  if (typeof value === 'string' && /^(eventually|stable)\b/.test(value)) return proposeDeadline(value, scenario);
+  if (typeof value === 'string' && WITHOUT_START.test(value)) return proposeDeadline(value, scenario);
   if (Object.hasOwn(system.metrics, name)) return null;
   const takesValue = (metric: string) =>
     schemasAt(schema, root, path.with(-1, metric)).some((each) => accepts(each, value));
