@@ -16,7 +16,7 @@ export interface RingState {
   readonly peers: readonly RingPeer[];
   /** The key of the followed request. */
   readonly key: ShownNode | undefined;
-  /** The peer that the followed request has wrongly returned. */
+  /** The peer that the followed request has returned. It is known at least if that result is wrong. */
   readonly returned: Address | undefined;
 }
 
@@ -46,17 +46,18 @@ export const hasStopped = (node: Pick<ShownNode, 'state'>) => hasCrashed(node) |
 
 type ProcessNode = ShownNode & { readonly process: Address };
 
-export function readRing({ marks, callouts = [], isSample }: ShownScene, world: World): RingState {
+export function readRing({ marks, callouts, isSample }: ShownScene, world: World): RingState {
   const nodes = marks.filter((node): node is ProcessNode => node.process !== undefined).sort((a, b) => a.at - b.at);
   // In a sample, the nearest member may be missing.
   const members = isSample ? [] : nodes.filter((node) => node.successor !== undefined && !hasStopped(node));
   const ranks = new Map(members.map((node, rank) => [node, rank]));
-  const misled = callouts.find(({ kind }) => kind === 'misled') ?? nodes.find(({ highlight }) => highlight === 'wrong');
+  // Chord names the returned peer. Its callout may be about its crash or its wrong pointer instead.
+  const returned = nodes.find(({ highlight, isNamed }) => highlight === 'wrong' || (callouts !== undefined && isNamed));
   return {
     timeUs: world.nowUs,
     peers: nodes.map((node) => toPeer(node, listPointers(members, ranks.get(node)), world)),
     key: marks.find(({ process, isNamed }) => process === undefined && isNamed),
-    returned: misled?.process,
+    returned: returned?.process,
   };
 }
 

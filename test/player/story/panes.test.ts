@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { plainText } from '../../../player/picture/legend.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { SECOND } from '../../../sim/base/time.ts';
 import { isLong } from '../../support/long.ts';
@@ -85,6 +86,28 @@ test.runIf(isLong)('a wrong lookup takes both panes, with the pointers of its re
   expect(run.screen().split('\n')[2]).toContain('n55 looked up key 22272: n51 is the wrong node.');
   expect(pointers).toContainEqual({ from: 'n35', kind: 'successor', to: 'n51', isMarkedWrong: true });
   expect(text).toContain('n65 had just joined.');
+});
+
+test('the close-up of a wrong lookup marks the returned peer, also if that has crashed or has a wrong pointer', () => {
+  const run = openLargeRing([
+    ...CHURN_AND_LOSS,
+    'faults={ at: 10s, partition: { between: [any 50%, rest], for: 10s } }',
+  ]);
+  run.press('G');
+  const found = run.view().wrongResults.filter(({ record }) => record.outcome?.kind === 'found');
+  const statuses = found
+    .filter((_, index) => index % 5 === 0 || index > found.length - 5)
+    .flatMap(({ timeUs, record }) => {
+      run.jumpTo(timeUs);
+      const { name, address, status } = run.session.player.simulation.world.process(record.outcome.owner.address);
+      const { peers, notes } = run.view().closeUp;
+      const box = peers.find(({ process }) => process === address);
+      if (box === undefined) return [];
+      expect(box.word).toBe('result');
+      if (status === 'down') expect(notes.map(plainText)).toContain(`${name} had crashed.`);
+      return status;
+    });
+  expect(new Set(statuses)).toEqual(new Set(['up', 'down']));
 });
 
 test('a ring of your own gets the close-up from the pointers in its scene', () => {
