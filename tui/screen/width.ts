@@ -55,7 +55,9 @@ export function clipStart(text: string, columns: number): string {
 export function clipAmong(name: string, others: readonly string[], columns: number): string {
   if (widthOf(name) <= columns) return name;
   const characters = splitGraphemes(name);
-  const measureShared = (other: string) => splitGraphemes(other).findIndex((each, index) => each !== characters[index]);
+  // Both names end in an empty string, so they also differ where one is the beginning of the other.
+  const own = [...characters, ''];
+  const measureShared = (other: string) => [...splitGraphemes(other), ''].findIndex((each, at) => each !== own[at]);
   const shared = others.reduce((most, other) => Math.max(most, measureShared(other)), 0);
   if (widthOf(characters.slice(0, shared + 1).join('')) < columns || columns < MIN_FOR_BOTH_CUTS)
     return clip(name, columns);

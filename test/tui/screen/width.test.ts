@@ -79,6 +79,11 @@ it.each([
   ['at the start', ['01-lecture-slides.pdf', '02-lecture-slides.pdf'], ['01-lecture-…', '02-lecture-…']],
   ['at the end', ['lecture-slides-01.pdf', 'lecture-slides-02.pdf'], ['…ides-01.pdf', '…ides-02.pdf']],
   ['in the middle', ['lecture-slides-1-handout.pdf', 'lecture-slides-2-handout.pdf'], ['…des-1-hand…', '…des-2-hand…']],
+  [
+    'after the whole of another name',
+    ['lecture-slides.pdf', 'lecture-slides.pdf.bak'],
+    ['…-slides.pdf', '…des.pdf.bak'],
+  ],
 ])('a shortened name keeps the part that differs: %s', (_, names, expected) => {
   expect(names.map((name) => clipAmong(name, names, 12))).toEqual(expected);
 });
