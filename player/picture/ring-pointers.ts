@@ -46,19 +46,26 @@ export const hasStopped = (node: Pick<ShownNode, 'state'>) => hasCrashed(node) |
 
 type ProcessNode = ShownNode & { readonly process: Address };
 
-export function readRing({ marks, callouts, isSample }: ShownScene, world: World): RingState {
+export function readRing(scene: ShownScene, world: World): RingState {
+  const { marks, isSample } = scene;
   const nodes = marks.filter((node): node is ProcessNode => node.process !== undefined).sort((a, b) => a.at - b.at);
   // In a sample, the nearest member may be missing.
   const members = isSample ? [] : nodes.filter((node) => node.successor !== undefined && !hasStopped(node));
   const ranks = new Map(members.map((node, rank) => [node, rank]));
-  // Chord names the returned peer. Its callout may be about its crash or its wrong pointer instead.
-  const returned = nodes.find(({ highlight, isNamed }) => highlight === 'wrong' || (callouts !== undefined && isNamed));
   return {
     timeUs: world.nowUs,
     peers: nodes.map((node) => toPeer(node, listPointers(members, ranks.get(node)), world)),
     key: marks.find(({ process, isNamed }) => process === undefined && isNamed),
-    returned: returned?.process,
+    returned: findReturned(nodes, scene)?.process,
   };
+}
+
+function findReturned(nodes: readonly ProcessNode[], { callouts, showsAllTables }: ShownScene) {
+  const marked =
+    callouts?.find(({ kind }) => kind === 'misled') ?? nodes.find(({ highlight }) => highlight === 'wrong');
+  // A peer has one callout, which may be about its crash or its wrong pointer. Chord also names the
+  // returned peer, and names others only to explain its finger tables.
+  return marked ?? (callouts === undefined || showsAllTables ? undefined : nodes.find(({ isNamed }) => isNamed));
 }
 
 function listPointers(members: readonly ProcessNode[], rank: number | undefined): readonly Pointer[] {

@@ -110,6 +110,18 @@ test('the close-up of a wrong lookup marks the returned peer, also if that has c
   expect(new Set(statuses)).toEqual(new Set(['up', 'down']));
 });
 
+test('beside finger tables, which name the peers that have joined, only the returned peer is the result', () => {
+  const run = openLargeRing(['config.idBits=8', 'config.routeBy=fingers', 'churn={ joins: 1/s }', 'duration=30s']);
+  run.press('G');
+  const found = run.view().wrongResults.filter(({ record }) => record.outcome?.kind === 'found');
+  const marked = found.slice(0, 4).flatMap(({ timeUs, record }) => {
+    run.jumpTo(timeUs);
+    const results = run.view().closeUp.peers.filter(({ word }) => word === 'result');
+    return results.map(({ process }) => process === record.outcome.owner.address);
+  });
+  expect(marked).toEqual([true, true, true, true]);
+});
+
 test('a ring of your own gets the close-up from the pointers in its scene', () => {
   const scene = (world, _judged, { shown }) => ({
     form: 'ring',
