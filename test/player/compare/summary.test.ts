@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { formatRounded, recoveriesReport } from '../../../sim/report/recoveries.ts';
+import { runText } from '../../support/load-text.ts';
 import { crashOf, GREETINGS, open } from '../open.ts';
 import { compareWith, differenceAfterCrash } from './compared.ts';
 import { CASES, listTexts, RESTART, UP } from './summary-cases.ts';
@@ -72,5 +74,16 @@ it('after churn, gives the recoveries of both runs from their last changes', () 
     churn: { joins: 30/min, from: 5s, until: 20s } }`;
   expect(listTexts(differenceAfterCrash(open(ring), 10, 'n1')).join()).toMatch(
     /recovers after [\d.]+m?s, counted from the last change; in the trunk, after [\d.]+m?s/,
+  );
+});
+
+it('after churn with pauses, gives the recovery of the trunk that its report has', () => {
+  const ring = `{ system: chord, nodes: 10, duration: 2m, config: { stabilize: 1s, fixFingers: 200ms, idBits: 8 },
+    churn: { joins: 6/min, from: 5s, until: 90s } }`;
+  const trunk = runText(ring);
+  const [{ startUs, recoveredUs }] = recoveriesReport(trunk).recoveries;
+  expect(trunk.recoveries.list().length).toBeGreaterThan(1);
+  expect(listTexts(differenceAfterCrash(open(ring), trunk.lastDisturbanceUs / 1e6 + 0.1, 'n1')).join()).toContain(
+    `; in the trunk, after ${formatRounded(recoveredUs - startUs)}.`,
   );
 });

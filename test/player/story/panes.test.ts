@@ -122,6 +122,13 @@ test('beside finger tables, which name the peers that have joined, only the retu
   expect(marked).toEqual([true, true, true, true]);
 });
 
+test('a key that equals the identifier of a peer belongs to that peer', () => {
+  const { id } = openLargeRing().session.player.simulation.world.named('n5').boot.me;
+  const run = openLargeRing(['workload=', `script={ at: 1s, lookup: { node: n1, key: ${id} } }`]);
+  run.jumpTo(1.1 * SECOND);
+  expect(readCloseUp(run.screen()).text).toContain(`key ${id} belongs to n5.`);
+});
+
 test('a ring of your own gets the close-up from the pointers in its scene', () => {
   const scene = (world, _judged, { shown }) => ({
     form: 'ring',

@@ -143,6 +143,15 @@ describe('a failure without an event', () => {
     expect(goTo(5).view.answers).toMatchObject([{ judgement: { verdict: 'correct' } }]);
   });
 
+  it('has a branch without all causes, if each of them is sufficient', () => {
+    const faults = 'faults: [ { at: 2s, crash: greeter-1 }, { at: 3s, crash: greeter-2 } ]\n';
+    const { act, goTo } = open(greetings(['4s', 2, 0], ['5s', 1, 0]) + faults);
+    goTo(6);
+    expect(act({ kind: 'why' }).explanation?.sentences[0].text).toContain('Each is sufficient.');
+    act({ kind: 'without' });
+    expect(goTo(6).view.answers.map(({ judgement }) => judgement?.verdict)).toEqual(['correct', 'correct']);
+  });
+
   it('does not call a setting the cause, since no branch can change it', () => {
     const slow = greetings(['1s', 0, 1]).replace('latency: 20ms', 'latency: 100ms');
     const { act, goTo } = open(`${slow}expect: [ greetings latency: { max: { at most: 300ms } } ]\n`);
