@@ -6,7 +6,7 @@ import { SECOND } from '../../sim/base/time.ts';
 import type { Address, World } from '../../sim/index.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
 
-export const POINTER_KINDS = ['successor', 'predecessor'] as const;
+const POINTER_KINDS = ['successor', 'predecessor'] as const;
 /** A start or a stop counts as a change of the ring for this long. */
 export const CHANGE_US = 30 * SECOND;
 
