@@ -59,8 +59,8 @@ function formatListChange(before: readonly unknown[], after: readonly unknown[])
   const distinct = (entries: readonly unknown[]) => [...new Set(entries)].filter((entry) => entry !== null);
   const [lost, gained] = [distinct(subtract(before, after)), distinct(subtract(after, before))];
   const parts = [
-    { verb: 'loses', entries: lost.map((each) => withChangesFirst(each, gained)) },
-    { verb: 'gains', entries: gained.map((each) => withChangesFirst(each, lost.length > 0 ? lost : before)) },
+    { verb: 'loses', entries: showDifference(lost, gained) },
+    { verb: 'gains', entries: showDifference(gained, lost.length > 0 ? lost : before) },
   ].filter(({ entries }) => entries.length > 0);
   const texts = parts.map(({ verb, entries }) => `${verb} ${formatValue(entries.length > 1 ? entries : entries[0])}`);
   return (
@@ -69,9 +69,17 @@ function formatListChange(before: readonly unknown[], after: readonly unknown[])
   );
 }
 
+const isLongRecord = (value: unknown): value is Fields => isObject(value) && formatFlow(value).length > MAX_VALUE;
+
+/** The text of a list ends within its first long record, so only that one is compared with all others. */
+function showDifference(entries: readonly unknown[], others: readonly unknown[]): readonly unknown[] {
+  const index = entries.findIndex(isLongRecord);
+  return index < 0 ? entries : entries.with(index, withChangesFirst(entries[index], others));
+}
+
 /** A long record is cut off. So it begins with the fields in which it differs from the most similar of the others. */
 function withChangesFirst(value: unknown, others: readonly unknown[]): unknown {
-  if (!isObject(value) || formatFlow(value).length <= MAX_VALUE) return value;
+  if (!isLongRecord(value)) return value;
   const differences = others.filter(isObject).map((other) => findFieldChanges(other, value));
   const [changes = []] = differences.sort((one, other) => one.length - other.length);
   const changed = changes

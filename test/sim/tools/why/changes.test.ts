@@ -38,3 +38,18 @@ test.each([
 ])('`traceState`, or else `state`, selects the fields: %#', (describe, fields) => {
   expect(tracedFields({ a: 1, b: 2 }, { system: { describe } } as unknown as TextContext)).toEqual(fields);
 });
+
+test('the cost of a change grows only linearly with the length of a list of records', () => {
+  const countReads = (length: number) => {
+    let reads = 0;
+    const ownKeys = (target: object) => {
+      reads++;
+      return Reflect.ownKeys(target);
+    };
+    const watch = (value: object) => new Proxy(value, { ownKeys });
+    const list = (version: number, count: number) => indices(count).map((id) => watch({ id, ...entry(version) }));
+    formatChange({ field: 'x', before: list(1, length), after: list(2, length + 1) });
+    return reads;
+  };
+  expect(countReads(100)).toBeLessThan(15 * countReads(10));
+});
