@@ -1,6 +1,6 @@
 /**
  * What a necessary fault did on the way to a failure, for a system that gives no reason of its own: it
- * delayed an input of the causal chain, or its restart changed a state. Causal links tie both to the fault.
+ * delayed an input of a failed operation, or its restart changed a state. Causal links tie both to the fault.
  */
 
 import { formatDuration } from '../../base/time.ts';
@@ -16,7 +16,8 @@ import type { ExplainedStep, Sentence } from './question.ts';
 import { sentence } from './sentences.ts';
 
 /**
- * @param chain the causal chain of the failure.
+ * @param chain the steps of a failed operation that led to the failure. Any other input that a pause has
+ * held may be a heartbeat, which only happened to come first.
  * @param named the processes that the failure is about.
  */
 export function findMechanism(
@@ -29,7 +30,7 @@ export function findMechanism(
   return found === null ? [] : [found];
 }
 
-/** An input of the causal chain that had to wait for the end of the cause. */
+/** An input of the chain that had to wait for the end of the cause. */
 function describePause(cause: Cause, chain: readonly ExplainedStep[], runner: CounterfactualRunner): Sentence | null {
   const isHeld = (link: ExplainedStep) =>
     findPause(link, runner.steps).some((pause) => cause.some(({ step }) => step === pause.step));
