@@ -230,7 +230,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await page.getByRole('tab', { name: 'Log' }).click();
     await page.getByLabel('Kind of event').selectOption('lost messages');
     await soon(async () =>
-      expect(await page.locator('.log li').first().textContent()).toMatch(/dropped by a partition|never sent/),
+      expect(await page.locator('.log li').first().textContent()).toMatch(/dropped by a partition|no connection/),
     );
     await page.locator('.log button').first().click();
     await soon(async () => expect((await painted())[2].count).toBeGreaterThan(0));
