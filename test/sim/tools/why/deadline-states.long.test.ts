@@ -8,6 +8,7 @@ import { formatSteps } from '../../../../sim/tools/why/trace-text.ts';
 import { plainOf } from '../../../support/cli/commands.ts';
 import { explained } from '../../../support/sim/why.ts';
 import { chain } from './chain.ts';
+import { failureIn, planWith } from './relays.ts';
 
 /** The property becomes false while `apple` is on its way to node-1. What stays missing is `pear`, on node-2. */
 const SCENARIO = plainOf(`
@@ -82,4 +83,12 @@ test.each([
 ])('a long stack of %s keeps the line that names its exception', (_, log) => {
   const found = explained(...failingRun({ config: { log } }));
   expect(found.steps.flatMap(({ details }) => details)).toContain('node-0 (log): NameError: x');
+});
+
+test('states do not stand still before a restart that resets one', () => {
+  const plan = planWith(`nodes: 3, config: { limit: 2 }, script: { at: 1s, call: { node: 1 } },
+    faults: { at: 2s, crash: { nodes: 0, restart: after 3s } }, expect: { enough calls: eventually by 10s }`);
+  expect(explained(plan, failureIn(plan)).sentences.map(({ text }) => text)).toContainEqual(
+    expect.stringMatching(/^From 5s to the deadline, no state changes/),
+  );
 });
