@@ -1,4 +1,4 @@
-/** What a step has changed in a state. Steps, the Events panel, the report and `why` all select from it. */
+/** What a step has changed in a state. Steps, the Events panel and the report all select from it. */
 import { groupBy } from '../base/collections.ts';
 import type { NameOf } from './messages.ts';
 import type { Address } from './protocol-types.ts';
