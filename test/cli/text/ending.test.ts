@@ -64,3 +64,8 @@ test('the last lines give the count of failed requests that the UIs show, with t
   expect(countResults(report)).toMatchObject({ aborted: 1, unserved: 1, failed: 2 });
   expect(reportText(report, LAYOUT)).toContain('2 requests failed, including 1 that was aborted.');
 });
+
+test('if operations succeeded only in the warm-up, the last lines do not deny that', () => {
+  const report = clerksReport(`measure: { from: 2s }\n${script(ask('1s'), ask('3s', '1ms', 'wrong'))}`);
+  expect(reportText(report, LAYOUT)).toContain('No operation succeeded after the warm-up.');
+});
