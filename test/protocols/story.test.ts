@@ -1,9 +1,10 @@
 // The reactions in a report and in the Events panel, with the states of the processes as the oracle.
+import { readFileSync } from 'node:fs';
 import { describe, expect } from 'vitest';
 import { allProcesses, SECOND, Simulation } from '../../sim/index.ts';
 import { formatReaction, listLatestReactions, type ReactionLine } from '../../sim/report/reactions.ts';
 import { buildTranscript, SOME_RESULTS } from '../../sim/report/transcript.ts';
-import { loadText } from '../support/load-text.ts';
+import { loadText, runText } from '../support/load-text.ts';
 import { runs } from '../support/long.ts';
 import { fc, test } from '../support/property.ts';
 import { listClaims, listFacts, listReasons } from './story.ts';
@@ -129,4 +130,11 @@ describe.each(Object.entries(SYSTEMS))('%s', (system, setups) => {
     run.run();
     expect(listReported(run)).toEqual([]);
   });
+});
+
+test('a line that names one of two new partners does not call it "its superpeers"', () => {
+  const run = runText(readFileSync('scenarios/hunt/superpeer-partners.yaml', 'utf8'));
+  const choices = listReported(run).filter(({ what }) => /its superpeers?$/.test(what));
+  expect(choices).not.toEqual([]);
+  for (const { what } of choices) expect(what).not.toMatch(/^makes \S+ its superpeers$/);
 });
