@@ -2,7 +2,7 @@
 #   chord-adjacent-crash.yaml.
 # Look at: peer 16 after one minute. Its successor 32 and the next peer, 48, are dead. Stabilization goes on to the
 #   third entry of its list, 64. The peers 64 and 80 already have replicas of the files of the dead peers.
-# Expect: an ideal ring within a minute, and no file lost. Downloads fail only in the first seconds, at the dead peers.
+# Expect: an ideal ring within a minute, and no file lost. Here no download fails, not even during the repair.
 title: Two neighbours crash, replicas help
 system: chord
 variant: paper

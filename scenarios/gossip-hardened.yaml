@@ -1,7 +1,8 @@
 # Shows: the hardened variant has none of the four design flaws, under network faults and crashes.
 # Look at: the lists of the peers that crash: all others drop them at the same time. Restarted peers are known again at
 #   once.
-# Expect: no property is ever violated, and after the last fault all peers converge again.
+# Expect: no invariant is violated, and after the last fault all peers converge again. The partition makes a few peers
+#   suspect live ones, which no failure detector can avoid.
 title: All four design flaws fixed
 system: gossip
 variant: hardened

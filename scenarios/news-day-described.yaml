@@ -1,7 +1,6 @@
 # Shows: an ordinary day of the news service as its report describes it, when nothing fails.
 # Look at: the areas, each with its own node, and the requests, which the replicas of a node share.
-# Expect: all operations succeed, apart from a few correct refusals. The design flaws need a failure, a slow link or a
-#   race.
+# Expect: all operations succeed. The design flaws need a failure, a slow link or a race.
 title: An ordinary day
 system: news
 variant: described

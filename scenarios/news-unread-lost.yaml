@@ -1,8 +1,7 @@
 # Shows: unread news is lost (design flaw 4): it is marked as read, and then the node crashes before it can respond.
 # Look at: 10s. Ana asks for the unread news. Her client times out and retries, but now nothing is unread.
 # Expect: in `described`, Ana never receives the news as unread. With `--set variant=hardened` the read is one
-#   transaction, so it ends before this crash, and these expectations fail. A crash at 10.65s also needs its idempotency
-#   keys.
+#   transaction with an idempotency key, so a retry gets the news, and these expectations fail.
 title: Unread news is lost
 system: news
 variant: described

@@ -1,8 +1,8 @@
 # Shows: forgotten nodes: a restarted supernode has an empty index, and its nodes never register again.
 # Look at: supernode-1 at 1m: it restarts after three seconds, and its index stays empty to the end.
-# Expect: as described, its nodes are never registered again, and two in five searches after the restart are false
-#   negatives: a live node has the file all the time. With `--set variant=hardened` the nodes register again, and these
-#   expectations fail.
+# Expect: as described, its nodes are never registered again, and over a quarter of the searches after the restart are
+#   false negatives: a live node has the file all the time. With `--set variant=hardened` the nodes register again, and
+#   these expectations fail.
 title: A restart forgets all nodes
 system: supernode
 variant: described

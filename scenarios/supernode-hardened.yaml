@@ -2,9 +2,8 @@
 #   location.
 # Look at: supernodes that restart with an empty index. Their nodes hear that they are unknown, and register again;
 #   others go to another supernode. Clients try stale locations, report them, and get others.
-# Expect: never a wrong location, and hardly a stale one (its node died while the response was in flight). Soon after
-#   the last fault every live node is registered and the indexes are exact. With `--set variant=described` all five
-#   design flaws show.
+# Expect: never a wrong location, and no stale one. Soon after the last fault every live node is registered and the
+#   indexes are exact. With `--set variant=described` all five design flaws show.
 title: Twenty minutes of faults
 system: supernode
 variant: hardened

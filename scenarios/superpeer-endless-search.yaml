@@ -1,8 +1,8 @@
 # Shows: a forwarding loop: superpeers do not mark a search as forwarded, and ask each other forever for a file that no
 #   peer has.
 # Look at: the first search, at 10s. superpeer-1 asks superpeer-2. For that one it is a new search, so it asks
-#   superpeer-1 again. The client gets no response, and the messages do not stop. For the same reason no search gets to
-#   the third superpeer, whose peers have many files.
+#   superpeer-1 again. The client gets no response, and the messages do not stop. For the same reason no search of these
+#   two gets to the other superpeers, whose peers have many files.
 # Expect: the first search times out. After a while the superpeers have no free connection, and say "not found" of files
 #   that live peers have. With `--set traits.marksSearches=true` the other superpeers look only in their own index,
 #   every result is correct, and these expectations fail.

@@ -1,8 +1,8 @@
 # Shows: partitions that are detected: while superpeers are partitioned, "not found" says that the search was
 #   incomplete.
-# Look at: superpeers 1 and 2 and their peers, which are partitioned from the rest for half a minute. Within two seconds
-#   each side removes the other from its list, and searches only what it can reach. If it does not find a file, it marks
-#   the result as incomplete.
+# Look at: superpeers 1 and 2 and half of the peers, which are partitioned from the rest for half a minute. Within two
+#   seconds each side removes the other from its list, and searches only what it can reach. If it does not find a file,
+#   it marks the result as incomplete. Peers whose superpeer is on the other side fail over.
 # Expect: while a live peer has the file, no result is a plain "not found". With `--set variant=described` these
 #   expectations fail.
 title: A network partition

@@ -1,8 +1,8 @@
 # Shows: the eight peers of the original, with its addresses and files. All run on one host, so they also fail together.
 #   The visitor and the script are ours.
 # Look at: 50s. nodo3 can upload only what is in its directory, and it has no thesis.pdf. At 80s the host fails.
-# Expect: visitor, on another host, is the last peer. The files are lost, although eight peers shared them. Replicas do
-#   not help, as `--set variant=paper` shows: they were on the same host.
+# Expect: visitor, on another host, is the last peer. The uploaded file that it asks for is lost. With
+#   `--set variant=paper` files have replicas on different hosts, so visitor has one, and these expectations fail.
 title: Eight peers, one host
 system: chord
 variant: described

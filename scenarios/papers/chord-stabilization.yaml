@@ -2,8 +2,8 @@
 # Look at: timeouts, and lookups with a wrong result, for the rate of joins and leaves. Each peer stabilizes every 15 to
 #   45 s, and each round refreshes the successor and exactly one other entry. A dead finger costs a timeout until it is
 #   refreshed, or until a lookup has met it. So the rate of lookups matters too.
-# Expect: paths as long as in a stable ring, a timeout in every fifth lookup, and a few wrong results in 10,000. The
-#   rate of joins and leaves is that of the table's first row; the others are
+# Expect: paths as long as in a stable ring, a timeout in every fifth lookup, and a few wrong results in 10,000. This
+#   is the table's column for 0.2 joins and leaves a second; the others are
 #   `--set churn.joins=0.05/s --set churn.leaves=0.05/s` to `0.4/s`. `npm run papers -- table-iii` runs all eight
 #   columns.
 title: Lookups under churn (table III)

@@ -2,8 +2,9 @@
 # Look at: path length and timeouts. Stabilization is stopped and no table is repaired, so lookups meet dead fingers
 #   again and again. No lookup meets the same dead peer twice, because the initiator remembers which peers timed out.
 # Expect: 5.09 ± 0.15 hops, 5.10 ± 10 % timeouts on the way, and every lookup resolved: with r = 20 each list has a live
-#   entry. `npm run papers` also runs the table's other rows, by the number of crashes: none 3.84 and 0.0; 100: 4.03 and
-#   0.60; 200: 4.22 and 1.17; 300: 4.44 and 2.02; 400: 4.69 and 3.23.
+#   entry. A few results in 10,000 are wrong, because the live owner's response to a ping comes after the timeout.
+#   `npm run papers` also runs the table's other rows, by the number of crashes: none 3.84 and 0.0; 100: 4.03 and 0.60;
+#   200: 4.22 and 1.17; 300: 4.44 and 2.02; 400: 4.69 and 3.23.
 title: Half the ring fails (table II)
 system: chord
 variant: paper
