@@ -40,7 +40,7 @@ export function isDrawnAsGraph({ shape, superpeers }: SuperpeerConfig): boolean 
 }
 
 /** Null if the arrows are not those of a search that a superpeer has forwarded. */
-export function traceFlood(arrows: readonly Arrow[], ttl: number): Flood | null {
+function traceFlood(arrows: readonly Arrow[], ttl: number): Flood | null {
   const lookups = arrows.flatMap((arrow) => {
     const message = arrow.message as Message;
     return message.kind === 'lookup' && message.query !== null ? { arrow, left: message.ttl - 1 } : [];
