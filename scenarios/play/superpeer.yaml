@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # Shows: a superpeer overlay. One superpeer crashes after a minute.
-# Look at: the live processes. Nearly all results are correct even when many peers have shut down ("dark peers").
+# Look at: the unserved requests. Peers that shut down ("dark peers") give no results, so nearly all results are
+#   correct.
 title: Play with superpeers
 system: superpeer
 variant: described
