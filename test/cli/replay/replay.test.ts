@@ -8,8 +8,6 @@ import { writeFiles } from '../../support/cli/outside.ts';
 import { CRASH, SCENARIO } from '../../support/cli/small-course.ts';
 import { needs } from '../../support/needs.ts';
 import { plainDraft, recordDraft, submissionText, withScenario } from '../../support/sim/drafts.ts';
-import { greeters } from '../../support/systems/greeters.ts';
-import { customGreeters } from '../custom-greeters.ts';
 import { compareTranscript } from '../transcript.ts';
 
 const folder = temporaryFolder();
@@ -55,16 +53,6 @@ describe('replay', () => {
     const { out } = await run('replay wordy.recording --quiet');
     expect(out).toMatch(/^ {2}1s {2}\[word.*\n {6}word/m);
     expect(out).not.toMatch(/.{81}/);
-  });
-
-  test('counts the verdicts that earlier versions gave otherwise', async () => {
-    const verdict = (...args: Parameters<typeof greeters.judge.verdict>) => ({
-      ...greeters.judge.verdict(...args),
-      verdict: 'in vain',
-      formerly: 'false negative',
-    });
-    const systems = customGreeters(() => undefined, { judge: { ...greeters.judge, verdict } });
-    expect((await run('replay whole.recording --quiet', { systems })).out).toContain('1 false negative → in vain');
   });
 });
 

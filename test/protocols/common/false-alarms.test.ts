@@ -32,5 +32,5 @@ script:
   const simulation = new Simulation(loadText(`${scenario}\nvariant: hardened\nduration: 30s`).plan);
   simulation.run();
   // Earlier versions had another verdict, which stays in the fingerprint.
-  expect(simulation.history[0].judgement).toEqual({ verdict: 'correct', formerly: 'lost' });
+  expect(simulation.history[0].judgement).toEqual({ verdict: 'correct' });
 });

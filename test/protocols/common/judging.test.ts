@@ -127,7 +127,6 @@ describe('a judge of searches', () => {
       { verdict: 'correct' },
       {
         verdict: 'unserved',
-        formerly: 'correct',
         why: 'a.txt was not found: ana had it, but no hub had ever registered it',
       },
     ]);

@@ -30,7 +30,7 @@ export function observableState<P extends ProtocolTypes>(run: Simulation<P>) {
     columns: [ended.latencies, ended.warmUp, ended.measures].map(({ all }) =>
       all.map((column) => [column.operation, column.name, ...concatValues([column])]),
     ),
-    judge: { state: run.judged, corrected: ended.corrected, watches: run.watches },
+    judge: { state: run.judged, watches: run.watches },
     servers: [...run.servers].map(([address, { end, ...server }]) => {
       return { ...server, endUs: end?.timeUs, queue: [...(run.queueOf(address)?.queued() ?? [])] };
     }),

@@ -98,7 +98,6 @@ describe('an answer', () => {
     expect(fixture.at(12, 1).rate(0, WHO_HAS, all).verdict).toBe('outdated');
     expect(fixture.at(13).rate(0, WHO_IS_THERE, members(0, 1, 2))).toEqual({
       verdict: 'outdated',
-      formerly: 'fresh',
       why: 'it used metadata that was 13s old, but the staleness bound is 10s',
       measures: { 'ghost members': 0, 'missing members': 0 },
     });

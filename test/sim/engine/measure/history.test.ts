@@ -4,7 +4,6 @@ import { type Columns, concatValues } from '../../../../sim/engine/measure/colum
 import { History } from '../../../../sim/engine/measure/history.ts';
 import {
   type Judge,
-  type Judgement,
   type PlanParts,
   type ProtocolTypes,
   planOf,
@@ -68,20 +67,6 @@ function run(judge: object, parts: PlanParts): Simulation<ScriptedTypes> {
   simulation.run();
   return simulation;
 }
-
-test('a verdict that an earlier version gave otherwise is counted, and leaves the run as it was', () => {
-  const actions = [1, 2, 3].map((second) => doing(second * S, 0, [], second === 3 ? 'bad' : 'done'));
-  const verdict = (_: unknown, __: unknown, { outcome }: { outcome: { kind: string } }): Judgement =>
-    outcome.kind === 'done' ? { verdict: 'wrong', formerly: 'correct' } : { verdict: 'wrong' };
-  const now = run({ verdict }, { actions });
-  expect(now.ended.corrected).toEqual({ 'correct → wrong': 2 });
-  const before = run(
-    { verdict: (...args: Parameters<typeof verdict>) => ({ verdict: verdict(...args).formerly ?? 'wrong' }) },
-    { actions },
-  );
-  expect(before.ended.corrected).toEqual({});
-  expect(now.fingerprint).toBe(before.fingerprint);
-});
 
 test('the first bad answer counts after the warm-up, and an aborted operation is none', () => {
   const actions = [
@@ -195,15 +180,6 @@ describe('the history', () => {
     );
     expect(counts).toEqual([1, 0, 0]);
     expect(() => end(history, 1, 'done')).toThrow(new RangeError('operation 1 is not pending'));
-  });
-
-  test('forgets the corrected verdicts of another branch', () => {
-    const judged = { verdict: () => ({ verdict: 'wrong', formerly: 'correct' }) };
-    const run = new Simulation(planFor({ system: { judge: judged }, actions: [does(1, 0)] }));
-    const start = run.snapshot();
-    run.run();
-    run.restore(start);
-    expect(run.ended.corrected).toEqual({});
   });
 
   test('has no stretch if the mean delay is infinite', () => {
