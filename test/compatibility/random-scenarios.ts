@@ -6,14 +6,13 @@ import { writeScenario } from '../protocols/fault-matrix/cell.ts';
 import { COLUMNS } from '../protocols/fault-matrix/columns.ts';
 import { ROWS } from '../protocols/fault-matrix/rows.ts';
 
-/** The texts of scenarios that the earlier code accepts, each with one of these versions. */
-export function randomScenarios(name: string, earlier: Revision, versions: readonly string[]): fc.Arbitrary<string> {
+/** The texts of scenarios that the earlier code accepts. */
+export function randomScenarios(name: string, earlier: Revision): fc.Arbitrary<string> {
   const { systems, loadScenario, Simulation } = earlier;
   const { variants, defaultVariant, settings } = systems.get(name);
   const traits = Object.keys(variants[defaultVariant].traits);
   const parts = fc.record({
     cell: fc.constantFrom(...Object.keys(COLUMNS).filter((each) => COLUMNS[each].system === name)).chain(randomCell),
-    version: fc.constantFrom(...versions),
     variant: fc.constantFrom(...Object.keys(variants)),
     traits: fc.dictionary(fc.constantFrom(...traits), fc.boolean(), { maxKeys: 3 }),
     modes: randomModes(z.toJSONSchema(settings, { io: 'input', unrepresentable: 'any' })),

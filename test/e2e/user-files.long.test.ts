@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { createProgram } from '../../cli/program.ts';
 import { systems } from '../../protocols/registry.ts';
-import { commandsIn } from '../compatibility/commands.ts';
 import { sim, withShell } from '../extensions/support/shell.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 import { writeFiles } from '../support/cli/outside.ts';
@@ -75,9 +74,15 @@ test.each(isFull ? [...QUICK, ...SLOW] : QUICK)(
   300_000,
 );
 
+/** Such as `peerscope study merge`. */
+const listCommands = (command, name = 'peerscope'): readonly string[] => [
+  name,
+  ...command.commands.flatMap((each) => listCommands(each, `${name} ${each.name()}`)),
+];
+
 test("each command that writes files has a test that it does not overwrite a user's files", async () => {
-  const { result } = await withShell((shell) => commandsIn(createProgram(shell, () => {})));
+  const { result } = await withShell((shell) => listCommands(createProgram(shell, () => {})));
   const known = [...QUICK, ...SLOW, ...WRITE_NOTHING].flatMap((line) => line.split('; '));
-  const untested = Object.keys(result).filter((name) => !known.some((line) => `peerscope ${line}`.startsWith(name)));
+  const untested = result.filter((name) => !known.some((line) => `peerscope ${line}`.startsWith(name)));
   expect(untested).toEqual([]);
 });

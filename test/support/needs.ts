@@ -2,11 +2,13 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { TestRunner } from 'vitest';
+import { LAST_RELEASE } from './releases.ts';
 
 const isPosix = () => process.platform !== 'win32';
 
 const FEATURES = {
   git: () => spawnSync('git', ['--version']).status === 0,
+  'the git history': () => spawnSync('git', ['cat-file', '-e', LAST_RELEASE.commit]).status === 0,
   'a POSIX system': isPosix,
   // Windows lets only administrators create them.
   'symbolic links': isPosix,
