@@ -103,7 +103,7 @@ export interface RingUpdate {
 
 /** Part of each message that carries whole files, and not only their names. */
 export interface WithContents {
-  /** The size of their contents, if these use the network's links. */
+  /** The size of their contents, which `withContents` adds when the message is sent. */
   readonly contentBytes?: number;
 }
 
@@ -379,7 +379,7 @@ export type Tag =
   | ({ readonly kind: 'fetch'; readonly from: Peer } & FetchProgress)
   /** @property drop copies that this peer can drop once their owner has them. */
   | { readonly kind: 'compare'; readonly to: Peer; readonly drop: readonly SharedFile[] }
-  /** Is the bootstrap peer alive, although the lookup through it has failed? */
+  /** Is the peer alive that an isolated peer would take as its successor? */
   | { readonly kind: 'checkBootstrap'; readonly bootstrap: Peer; readonly attempt: number }
   /** Whether a peer that has been silent for long responds again. */
   | { readonly kind: 'checkSuspect'; readonly silent: Peer; readonly attempt: number }

@@ -85,11 +85,3 @@ export const VARIANTS = {
     } satisfies NewsTraits,
   },
 } satisfies Record<string, Variant>;
-
-/** The corrections that added traits. */
-export const LATER_TRAITS = {
-  shedsLoad: 'newsSurvivesLoad',
-  backsOff: 'newsSurvivesLoad',
-  reportsProgress: 'newsSurvivesLoad',
-  acknowledgesReads: 'unreadNewsReturns',
-} as const;

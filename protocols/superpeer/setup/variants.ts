@@ -68,6 +68,3 @@ export const VARIANTS = {
     } satisfies SuperpeerTraits,
   },
 } satisfies Record<string, Variant>;
-
-/** The corrections that added traits. */
-export const LATER_TRAITS = { spreadsTransfers: 'transfersUseAllPeers' } as const;
