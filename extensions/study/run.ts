@@ -18,7 +18,7 @@ export interface RunTask {
   readonly seed: string;
   /** Edits of the scenario. */
   readonly set: readonly string[];
-  /** What it measures beyond the usual metrics. Before 0.17.0, this was a part of `set`. */
+  /** What it measures beyond the usual metrics. */
   readonly measure?: Requests | undefined;
   /** The index of its scenario in the study; default: 0. A worker gets that scenario instead. */
   readonly scenario?: number;
@@ -28,7 +28,7 @@ export interface RunResult extends RunTask, RunMeasures {
   readonly events: number;
   /** Empty if the run was aborted. */
   readonly fingerprint: string;
-  /** Missing before 0.17.0, and if the run ended early. */
+  /** Missing if the run ended early. */
   readonly conditions?: RunConditions;
   /** Why the run ended early; its values do not count. */
   readonly broke?: string;

@@ -34,7 +34,7 @@ export async function saveStudy(
 ): Promise<void> {
   await folder.exclusively(async () => {
     if (Object.keys(findReplacedCopies(folder, finished)).length > 0) shell.err.write(BUSY_FOLDER);
-    // The journal comes first: its old lines get their version from the citation that is replaced next.
+    // The journal comes first: its migration reads the citation, which is replaced next.
     saveJournal(folder, finished, lines, shell);
     await writeResults(folder, finished, shell);
   });

@@ -23,7 +23,6 @@ import { CITATION, formatCitation } from './citation.ts';
 import { type Copies, createCopies, normalizeYaml, scenarioFile } from './copies.ts';
 import { isJournal, journalName, readFirstLine } from './journal.ts';
 import type { LoadedStudy } from './load.ts';
-import { listOwnFiles } from './old-folder.ts';
 import { listPlots, plotFile, plotName } from './plot-file.ts';
 import { reportHtml } from './report.ts';
 import type { Shard } from './shard.ts';
@@ -46,7 +45,6 @@ export function defaultFolder(file: string): string {
  */
 export async function prepareFolder(folder: OutputFolder, loaded: LoadedStudy, shard: Shard | null, { env }: Shell) {
   const copies = createCopies(loaded);
-  if (!folder.hasChecksums) folder.adopt(listOwnFiles(folder, copies, env));
   // A file of the user that says the same can serve as the copy, and keeps its comments.
   const files = Object.entries(copies).filter(
     ([name, text]) => folder.owns(name) || normalizeYaml(readText(folder, name)) !== normalizeYaml(text),

@@ -11,7 +11,8 @@ import { portableJoin } from '../../../loader/process/paths.ts';
 import { resolveUserPath } from '../../../loader/process/user.ts';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { explainUnreadable, FORMATS } from '../../../sim/base/formats.ts';
-import { createTask, disagree, hashOfScenario, isAborted, type RunResult } from '../run.ts';
+import { migrateStudyJournal } from '../../../sim/migrations/study-journal.ts';
+import { createTask, disagree, hashOfScenario, type RunResult } from '../run.ts';
 import { readCitation } from './citation.ts';
 import type { Shard } from './shard.ts';
 
@@ -19,8 +20,8 @@ export interface JournalLine extends RunResult {
   readonly format?: number;
   /** A hash of the program's code. */
   readonly code: string;
-  /** The version of Peerscope. A line from before 0.10.0 has one only if its folder cites its code. */
-  readonly version?: string;
+  /** The version of Peerscope; null if it is unknown. */
+  readonly version: string | null;
 }
 
 export function toJournalLine(result: RunResult, code: string): JournalLine {
@@ -38,8 +39,7 @@ export function journalName(shard: Shard | null): string {
 }
 
 /**
- * The lines of all journals in these folders, without repetitions. Versions before 0.11.0 also stored
- * aborted runs, which are left out.
+ * The lines of all journals in these folders, without repetitions.
  * @param except lines that the caller has already.
  * @param canRemake whether the caller can make runs again. A run whose lines disagree is then `unrepeatable`.
  * @throws InputError if it cannot, and two lines disagree about one run.
@@ -50,31 +50,33 @@ export function readJournals(
   { except = [], canRemake = false }: { readonly except?: readonly JournalLine[]; readonly canRemake?: boolean } = {},
 ): readonly JournalLine[] {
   const skipped = new Set(except.map(identify));
-  const lines = new Map<string, { readonly line: JournalLine; readonly location: string }>();
+  const stored = folders.flatMap((folder) => listJournals(folder, env)).flatMap((file) => readRuns(file, skipped, env));
   const citations = folders.flatMap((folder) => readCitation(folder, env) ?? []);
-  const versions = new Map(citations.map(({ code, version }) => [code, version]));
-  for (const file of folders.flatMap((folder) => listJournals(folder, env))) {
-    let number = 0;
-    for (const line of readJournal(file, env) as Iterable<JournalLine>) {
-      const location = `${file}:${++number}`;
-      const problem = explainUnreadable('study journal', line?.format);
-      if (problem !== null) throw new InputError(`${location}: ${problem}`);
-      if (!isRun(line)) throw new InputError(`${location}: found another kind of line, expected a run of a study`);
-      const key = identify(line);
-      if (isAborted(line) || skipped.has(key)) continue;
-      const known = lines.get(key);
-      if (known !== undefined && canRemake && disagree(known.line, line))
-        lines.set(key, { line: { ...line, unrepeatable: true }, location });
-      else if (known !== undefined && known.line.fingerprint !== line.fingerprint)
-        throw new InputError(`${location}: this run has another fingerprint than in ${known.location}`);
-      else if (known === undefined || line.unrepeatable) lines.set(key, { line, location });
-      if (line.version !== undefined) versions.set(line.code, line.version);
-    }
+  const lines = new Map<string, { readonly line: JournalLine; readonly location: string }>();
+  for (const { location, ...line } of migrateStudyJournal(stored, citations)) {
+    const key = identify(line);
+    const known = lines.get(key);
+    if (known !== undefined && canRemake && disagree(known.line, line))
+      lines.set(key, { line: { ...line, unrepeatable: true }, location });
+    else if (known !== undefined && known.line.fingerprint !== line.fingerprint)
+      throw new InputError(`${location}: this run has another fingerprint than in ${known.location}`);
+    else if (known === undefined || line.unrepeatable) lines.set(key, { line, location });
   }
-  return [...lines.values()].map(({ line }) => {
-    const version = line.version ?? versions.get(line.code);
-    return version === undefined ? line : { ...line, version };
-  });
+  return [...lines.values()].map(({ line }) => line);
+}
+
+/** The lines of one journal as they are stored, each with its location. @throws InputError if one is no run. */
+function readRuns(file: string, skipped: ReadonlySet<string>, env: Shell['env']) {
+  const runs: (JournalLine & { readonly location: string })[] = [];
+  let number = 0;
+  for (const line of readJournal(file, env) as Iterable<JournalLine>) {
+    const location = `${file}:${++number}`;
+    const problem = explainUnreadable('study journal', line?.format);
+    if (problem !== null) throw new InputError(`${location}: ${problem}`);
+    if (!isRun(line)) throw new InputError(`${location}: found another kind of line, expected a run of a study`);
+    if (!skipped.has(identify(line))) runs.push({ ...line, location });
+  }
+  return runs;
 }
 
 const identify = ({ code, run }: JournalLine) => `${code} ${run}`;

@@ -55,7 +55,7 @@ export async function loadStudy(request: StudyRequest, shell: Shell): Promise<Lo
     const nextToStudy = join(dirname(file), entry.file);
     const isPath = !isScenario && existsSync(resolveUserPath(nextToStudy, shell.env));
     // With another system, the measures are that system's, and the file alone may not be valid for it.
-    // The default measures also depend on the version.
+    // An earlier `version` gets the same notice as in the scenario itself.
     const edits = { ...settings.set, ...entry.set };
     const set = Object.entries(edits)
       .filter(([path]) => 'system' in edits || path === 'version')

@@ -17,12 +17,11 @@ test('a band includes its ends, and a missing figure is outside of it', () => {
 });
 
 test.each([
-  [1, '', 'outside'],
-  [5, '', 'inconclusive'],
-  [9, '', 'inconclusive'],
-  [5, 'set: { version: 0.13.0 }', 'within'],
-])('the times 5, 5 and a censored one, against %d with "%s", are %s', (value, more, agreement) => {
-  const results = resultsOf(`repeat: 3\npublished: [[time-outs, within], [${value}, 1]]\n${more}`, (_, seed) =>
+  [1, 'outside'],
+  [5, 'inconclusive'],
+  [9, 'inconclusive'],
+])('the times 5, 5 and a censored one, against %d, are %s', (value, agreement) => {
+  const results = resultsOf(`repeat: 3\npublished: [[time-outs, within], [${value}, 1]]`, (_, seed) =>
     seed === 3 ? { values: {}, unended: ['time-outs'] } : { values: { 'time-outs': 5 } },
   );
   expect(compareWithPublished(results)).toMatchObject([{ agreement }]);

@@ -46,10 +46,6 @@ test('a study shows the metrics under `measure` first, then those under `expect`
   ]);
 });
 
-test('a study of an earlier version keeps its measures', () => {
-  expect(listMeasures(`${SCENARIO}version: 0.15.0`)).toEqual(OF_WORKLOAD);
-});
-
 test('that time is the one in the report of the same run', () => {
   const results = runStudy(supernode, SCENARIO, {});
   const measure = results.study.measures.find(({ name }) => name === 'time until indexes accurate');

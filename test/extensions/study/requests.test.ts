@@ -47,12 +47,6 @@ test('a share in a window counts only the operations of that window', () => {
   expect(observe(first, 'lookups correct from 12s').trials).toBe(late.length);
 });
 
-test('a study of 0.16.0 has no windows, and no check at the end of a deadline', () => {
-  const results = runStudy(chord, `${RING}version: 0.16.0`, {});
-  expect(results.study.measures.map(({ name }) => name)).not.toContain('lookups correct from 12s');
-  expect(observe(results, 'time until ideal ring').value).toBe(15e6 - 2.5e6);
-});
-
 test('a cell that ends early keeps the start of a deadline, and says that it lacks a window', () => {
   const results = runStudy(chord, RING, { vary: { duration: ['10s'] } });
   expect(observe(results, 'time until ideal ring').value).toBe(10e6 - 2.5e6);

@@ -64,15 +64,14 @@ test('the cells of a random design have no differences', () => {
 });
 
 test.each([
-  ['utilization max', '0.11.0', false],
-  ['utilization max', '0.10.0', true],
-  ['searches correct', '0.11.0', true],
-  ['success ratio', '0.11.0', true],
-  ['expectations met', '0.11.0', true],
-])('runs in which "%s" is always 1 in version %s have an interval: %s', (measure, version, hasInterval) => {
+  ['utilization max', false],
+  ['searches correct', true],
+  ['success ratio', true],
+  ['expectations met', true],
+])('runs in which "%s" is always 1 have an interval: %s', (measure, hasInterval) => {
   const scenario = toScenario(
     superpeer,
-    `version: ${version}, nodes: 3, duration: 2s, config: { superpeers: 1 }, network: { latency: 1ms },
+    `nodes: 3, duration: 2s, config: { superpeers: 1 }, network: { latency: 1ms },
     processing: { nodes: superpeer, time: 20ms }, workload: { search: { clients: 4, from: 1s } }, measure: { from: 1500ms }`,
   );
   const [{ mean, low }] = runStudy(superpeer, scenario, { repeat: 2, measure }).cells()[0].estimates;

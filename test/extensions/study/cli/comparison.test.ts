@@ -58,20 +58,16 @@ test('a result outside its published tolerance band is marked in each output, an
 
 // The values 1, 2 and 3 have the interval 2 ± 4.303 / √3, from -0.48 to 4.48.
 test.each([
-  ['[1, 2]', '', 'yes', 0],
-  ['[4.4, 9]', '', 'inconclusive', 0],
-  ['[-9, -0.4]', '', 'inconclusive', 0],
-  ['[4.5, 9]', '', 'no', 1],
-  ['[-9, -0.5]', '', 'no', 1],
-  ['[4.4, 9]', 'set: { version: 0.8.0 }', 'no', 1],
-])(
-  'for a result of 2 ± 2.48, the verdict on being within the tolerance band %s %s is "%s"',
-  (band, more, verdict, code) => {
-    let value = 0;
-    const study = `repeat: 3\npublished: [[time-outs, within], [0, ${band}]]\n${more}`;
-    const results = resultsOf(study, () => ({ values: { 'time-outs': ++value } }));
-    expect([estimateRows(results)[1].at(-2), exitCodeFor(results)]).toEqual([verdict, code]);
-    const text = comparisonLines(results, palette, 200).join(' ');
-    expect(/0 within, 1 inconclusive, 0 outside.*\(inconclusive\)/.test(text)).toBe(verdict === 'inconclusive');
-  },
-);
+  ['[1, 2]', 'yes', 0],
+  ['[4.4, 9]', 'inconclusive', 0],
+  ['[-9, -0.4]', 'inconclusive', 0],
+  ['[4.5, 9]', 'no', 1],
+  ['[-9, -0.5]', 'no', 1],
+])('for a result of 2 ± 2.48, the verdict on being within the tolerance band %s is "%s"', (band, verdict, code) => {
+  let value = 0;
+  const study = `repeat: 3\npublished: [[time-outs, within], [0, ${band}]]`;
+  const results = resultsOf(study, () => ({ values: { 'time-outs': ++value } }));
+  expect([estimateRows(results)[1].at(-2), exitCodeFor(results)]).toEqual([verdict, code]);
+  const text = comparisonLines(results, palette, 200).join(' ');
+  expect(/0 within, 1 inconclusive, 0 outside.*\(inconclusive\)/.test(text)).toBe(verdict === 'inconclusive');
+});

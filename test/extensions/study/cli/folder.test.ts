@@ -27,11 +27,9 @@ const prepare = (out: string, { file = 'study.yaml', force = false, typed = unde
     { env: { INIT_CWD: home }, systems, typed },
   );
 
-describe.each([
-  ['its own folder', 'new'],
-  ['a folder without checksums', 'results'],
-])('a study that is repeated in %s', (_, out) => {
-  beforeEach(async () => void (await prepare('new')));
+describe('a study that is repeated in its own folder', () => {
+  const out = 'new';
+  beforeEach(async () => void (await prepare(out)));
   const copy = `${out}/scenario.yaml`;
 
   test('updates its saved copies of the study and scenario files after the originals have changed', async () => {
@@ -73,15 +71,16 @@ describe.each([
   );
 });
 
-test('a study refuses to overwrite a CITATION.cff in which the authors have entered their names', async () => {
-  edit('results/CITATION.cff', 'The authors of the study', 'A laboratory');
-  await expect(prepare('results')).rejects.toThrow(/CITATION\.cff was edited/);
-});
-
-test('a study asks before it replaces the files of a recent folder that has lost its checksums', async () => {
-  edit('results/CITATION.cff', '0.4.0', '0.10.0');
+test('a study asks before it replaces a file in a folder without checksums', async () => {
   edit('results/study.yaml', 'repeat: 8', 'repeat: 9');
   await expect(prepare('results')).rejects.toThrow(/study\.yaml, .*results\.csv.*--force/s);
+  expect(read('results/study.yaml')).toContain('repeat: 9');
+});
+
+test('a study that may replace the files in a folder without checksums keeps its journal', async () => {
+  const journal = read('results/journal.ndjson');
+  await prepare('results', { force: true });
+  expect(read('results/journal.ndjson')).toBe(journal);
 });
 
 test('a study writes nothing if the user declines to overwrite an existing file', async () => {

@@ -7,6 +7,7 @@ import type { JournalLine } from '../../../../extensions/study/cli/journal.ts';
 import { Results } from '../../../../extensions/study/results.ts';
 import { abortedResult, executeTask, PlanCache } from '../../../../extensions/study/run.ts';
 import { decodeRun } from '../../../../extensions/web/browser/link.ts';
+import packageJson from '../../../../package.json' with { type: 'json' };
 import { systems } from '../../../../protocols/registry.ts';
 import { type Setting, temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { sim } from '../../support/shell.ts';
@@ -115,7 +116,8 @@ Not checked: 2 runs of a scenario that is not in the folder, or was edited.
   test.each([
     ['an unknown version', 2, { fingerprint: 'other' }, /^Not checked: 1 run .*\n$/],
     ['a later version', 2, { fingerprint: 'other', version: '99.0.0' }, /^Not checked: 1 run .*\n$/],
-    ['an earlier version', 3, { fingerprint: 'other', version: '0.9.0' }, /1 difference/],
+    ['an earlier version', 2, { fingerprint: 'other', version: '0.9.0' }, /^Not checked: 1 run .*\n$/],
+    ['this version', 3, { fingerprint: 'other', version: packageJson.version }, /1 difference/],
     ['a version with other metrics', 0, { values: { lookups: -1 } }, /other metrics: 1 run/],
   ])('of a single stored run that differs, and comes from %s, has exit code %i', async (_, exit, change, text) => {
     writeFolder('single', [{ ...ALL[0], code: 'other', ...change }]);
@@ -136,7 +138,11 @@ const read = (file: string) => readFileSync(pathOf(file), 'utf8');
 test.each([
   ['a run that threw', [{ ...ALL[0], broke: 'no way' }, ...ALL.slice(1)], 'no way'],
   ['an interruption', ALL.slice(1), 'is incomplete'],
-  ['an upgrade', [{ ...ALL[0], code: 'old', version: '0.15.0', fingerprint: 'other' }, ...ALL], 'version=0.15.0'],
+  [
+    'an upgrade',
+    [{ ...ALL[0], code: 'old', version: '0.15.0', fingerprint: 'other' }, ...ALL],
+    'changed since version 0.15.0',
+  ],
 ])('the terminal, the JSON and the page all mention %s', async (_, lines, caveat) => {
   writeFolder('caveat', lines);
   const study = (option: string) => command(`study small.yaml --out caveat --workers 1 ${option}`, AT_ONCE);

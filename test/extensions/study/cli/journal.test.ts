@@ -50,7 +50,7 @@ const writeJournal = (file: string, lines: readonly object[]) =>
 
 describe('journals', () => {
   const line = (run: string, code: string, fingerprint = 'f', events = 1) =>
-    ({ run, code, fingerprint, events }) as JournalLine;
+    ({ run, code, version: packageJson.version, fingerprint, events }) as JournalLine;
 
   test('are read in the order of their names, and the first line of a run counts', () => {
     writeJournal('a/journal.ndjson', [line('x', 'new', 'f', 2), line('x', 'old', 'g')]);
