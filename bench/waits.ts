@@ -2,7 +2,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import packageJson from '../package.json' with { type: 'json' };
 import { type Measured, measureCommand, type Sample, type Setup } from './measure.ts';
 
 export interface Wait {
@@ -33,7 +32,7 @@ export const WAITS: readonly Wait[] = [
 export async function measureWait({ keys, result }: Wait, setup: Setup): Promise<Sample> {
   const file = join(setup.scratch, 'keys.txt');
   // The pause lets the last frame appear.
-  writeFileSync(file, [`version ${packageJson.version}`, ...keys, 'wait 200ms', 'ctrl+c', ''].join('\n'));
+  writeFileSync(file, [...keys, 'wait 200ms', 'ctrl+c', ''].join('\n'));
   const { metrics, stdout, chunks } = await measureCommand(['chord-churn', '--paused', '--keys', file], setup, true);
   const [work] = result.exec(stripVTControlCharacters(stdout)) ?? [];
   if (work === undefined) throw new Error(`the screen never showed ${result}`);

@@ -1,6 +1,6 @@
 /**
  * Loaded into a `hunt` before it starts. Ends it at its first finding, or when its processor time
- * is used up, and prints that time. Older versions of `hunt` have no options for either.
+ * is used up, and prints that time. So it needs no option of the checkout that it measures.
  */
 import { existsSync, readdirSync, writeSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';

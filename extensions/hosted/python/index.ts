@@ -28,13 +28,10 @@ export function loadPythonProgram(path: string, args: readonly string[] = [], li
   const common = { file, args, isUnbuffered, limitMs };
 
   const files = listFiles(getServer(python.path), { ...common, program: '', seed: 0, listsFiles: true });
-  const identify = (hashCode: (path: string) => string) => {
-    const others = files
-      .filter((other) => other !== file)
-      .map((other) => `${basename(other)} ${other.endsWith('.py') ? hashCode(other) : hashFile(other)}`);
-    return hash(JSON.stringify([python.version, args, isUnbuffered, hashCode(file), others.sort()]));
-  };
-  const identity = identify(hashSource);
+  const others = files
+    .filter((other) => other !== file)
+    .map((other) => `${basename(other)} ${other.endsWith('.py') ? hashSource(other) : hashFile(other)}`);
+  const identity = hash(JSON.stringify([python.version, args, isUnbuffered, hashSource(file), others.sort()]));
   const program = `${identity} ${file}`;
   const sources = files.filter((each) => each === file || each.endsWith('.py'));
   const hasOneHash = shebang.some((word) => /^PYTHONHASHSEED=\d+$/.test(word));
@@ -44,8 +41,6 @@ export function loadPythonProgram(path: string, args: readonly string[] = [], li
   return {
     name: basename(path),
     identity,
-    // Before 0.19.0, the line endings counted.
-    formerIdentity: identify(hashFile),
     start: ({ seed, hashSeed = 0 }) =>
       new PythonProcess(servers[hashSeed], { ...common, program, seed, listsFiles: false }),
   };

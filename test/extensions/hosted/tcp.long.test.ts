@@ -117,12 +117,11 @@ test('by default, a NAT keeps an idle connection for 2 h 4 min', () => {
   expect(heard).toEqual(['0s connect', '7400s x']);
 });
 
-test.each([
-  ['0.16.0', '300s x'],
-  ['0.15.0', '100s x'],
-])('in version %s, a client behind a NAT that only reads gets its last data at %s', (version, last) => {
-  const more = { version, duration: '6m', network: { nat: { nodes: 1, timeout: '2m' } } };
-  expect(runSockets([server([100, 200, 300].map((s) => writeAt(s)).join('')), client()], more)[1].at(-1)).toBe(last);
+test('a client behind a NAT that only reads gets its data for longer than the timeout of the NAT', () => {
+  const more = { duration: '6m', network: { nat: { nodes: 1, timeout: '2m' } } };
+  expect(runSockets([server([100, 200, 300].map((s) => writeAt(s)).join('')), client()], more)[1].at(-1)).toBe(
+    '300s x',
+  );
 });
 
 test("the segments of hosts are no part of a hunt's coverage", () => {

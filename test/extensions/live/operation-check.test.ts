@@ -46,7 +46,7 @@ test.each([
   ['gossip', { kind: 'step', activity: 'look' }, { to: null, about: null }],
   ['chord', { kind: 'upload', file: { key: 7, name: 'a' } }, { file: { key: 7, name: 'a', bytes: 0 } }],
   ['supernode', { kind: 'find', id: 'abc' }, { name: '' }],
-])('%s accepts what worked in version 0.5.0 (%#)', (name, operation, defaults) => {
+])('%s accepts an unusual operation, and fills in its defaults (%#)', (name, operation, defaults) => {
   expect(check(systems.get(name), operation)).toEqual({ ...operation, ...defaults });
 });
 

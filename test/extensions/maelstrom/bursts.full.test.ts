@@ -76,7 +76,6 @@ describe.each([
     const runs = [program, { ...program, identity: `${file} again` }].map((each) => createRun(each, BUSY));
     for (const run of runs) run.run();
     expect(runs[1].fingerprint).toBe(runs[0].fingerprint);
-    expect(runTest(program, BUSY, 1, { version: '0.5.0' })).toEqual({});
   });
 
   test.skipIf(!isInstalled)('with one critical section is valid', () => {

@@ -32,11 +32,6 @@ test('messages without end leave the run undecided, and the report names the fla
   expect(Object.values(found).every(isUndecided)).toBe(true);
 });
 
-test('in version 0.5.0, a loop of messages is a violation', () => {
-  const found = runTest(bounce(600), PAIR, 1, { ...ONE_ECHO, version: '0.5.0' });
-  expect(found['no message flood']).toMatch(/^n\d sends messages without end/);
-});
-
 test.each<[Exit['kind'], string, boolean]>([
   ['hang', 'any words', true],
   ['crash', 'any words', true],

@@ -108,7 +108,6 @@ test('a restarted node gets init again, and its final read on time whatever its 
 test.each([
   ['wait for the slowest init', {}, true],
   ['do not wait for a node that has crashed', { faults: [{ at: '1ms', crash: 'n0' }] }, false],
-  ['do not wait in version 0.13.0', { version: '0.13.0' }, false],
 ])('requests %s', (_, edits, waits) => {
   // n0 answers init after a round trip to a service, which takes 400 ms.
   const program = scriptedProgram((m) => {
@@ -121,10 +120,7 @@ test.each([
   expect(run.history[0].startUs >= 400_000).toBe(waits);
 });
 
-test.each([
-  [{}, { ids: [1, 2], keys: ['1', '2'] }],
-  [{ version: '0.13.0' }, { ids: [1, 1], keys: ['2'] }],
-])('with %j, two sends around a restart have these message ids and final polls: %j', (edits, expected) => {
+test('the message ids of a client and its final polls go on across a restart of its node', () => {
   const seen = { ids: [], keys: [] };
   const program = afterInit((m) => {
     if (m.body.type === 'send') seen.ids.push(m.body.msg_id);
@@ -133,13 +129,8 @@ test.each([
   });
   const script = ['1', '2'].map((key) => ({ at: `${key}s`, send: { node: 'n0', key, msg: 0 } }));
   const faults = [{ at: '1.2s', crash: { nodes: 'n0', restart: 'after 100ms' } }];
-  createRun(program, { workload: 'kafka', nodes: 1, concurrency: '1' }, 1, {
-    workload: [],
-    script,
-    faults,
-    ...edits,
-  }).run();
-  expect(seen).toEqual(expected);
+  createRun(program, { workload: 'kafka', nodes: 1, concurrency: '1' }, 1, { workload: [], script, faults }).run();
+  expect(seen).toEqual({ ids: [1, 2], keys: ['1', '2'] });
 });
 
 test('messages per operation count the messages among nodes and services', () => {

@@ -29,16 +29,13 @@ test('each delivered message has an id of its own, also one that is passed on wi
   expect(new Set(received.map(({ id }) => id)).size).toBe(received.length);
 });
 
-test.each([
-  ['0.6.0', [0, 1, 2]],
-  ['0.5.0', [1, 2, 3]],
-])('in version %s, the values of a set begin with %j', (version, values) => {
-  const { bodies } = observe({ workload: 'g-set' }, (m) => [ok(m, { value: [] })], { version });
+test('the values of a set begin with 0', () => {
+  const { bodies } = observe({ workload: 'g-set' }, (m) => [ok(m, { value: [] })]);
   expect(
     bodies('add')
       .map(({ element }) => element)
       .slice(0, 3),
-  ).toEqual(values);
+  ).toEqual([0, 1, 2]);
 });
 
 test.each([
@@ -127,12 +124,11 @@ test('every echo must succeed', () => {
 });
 
 test.each([
-  ['0.7.0', '1700000000000001', null],
-  ['0.7.0', '1700000000000000001', expect.objectContaining({ isLimit: true })],
-  ['0.6.0', '1700000000000001', expect.objectContaining({ message: expect.stringContaining('must be an integer') })],
-])('what version %s makes of the integer %s', (version, integer, problem) => {
+  ['1700000000000001', null],
+  ['1700000000000000001', expect.objectContaining({ isLimit: true })],
+])('the integer %s in a response is valid up to 2^53, and a limit beyond', (integer, problem) => {
   const program = scriptedProgram((m) => [JSON.stringify(ok(m, { value: 'N' })).replace('"N"', integer)]);
-  const run = createRun(program, { ...CALM, workload: 'g-counter' }, 1, { version });
+  const run = createRun(program, { ...CALM, workload: 'g-counter' });
   run.run();
   expect(nodesOf(run.world)[0].state.problem).toEqual(problem);
 });

@@ -151,7 +151,6 @@ test.each([
     ['r', 0, null],
   ].map((step) => ({ at: '1s', txn: { node: 'n0', txn: [step] } }));
   const options = { workload, nodes: 1, consistencyModels: ['strict-serializable'] };
-  const violated = (more = {}) => Object.keys(runTest(forgetful, options, 1, { workload: [], script, ...more }));
-  expect(violated()).toEqual(['strictly serializable']);
-  expect(violated({ version: '0.13.0' })).toEqual([]);
+  const found = runTest(forgetful, options, 1, { workload: [], script });
+  expect(Object.keys(found)).toEqual(['strictly serializable']);
 });

@@ -207,12 +207,11 @@ test('a path that is not absolute is refused', () => {
 const FULL_DISK = [['0.5s', { disk: { nodes: 0, writes: 'refused' } }]] as const;
 
 test.each([
-  ['does not wait for its write', "void host.storage.set('k', 1)", [], {}, 2],
-  ['waits for its write', "await host.storage.set('k', 1)", [], {}, 1],
-  ['does not wait for a read', "void host.storage.get('k')", [], {}, 1],
-  ['ignores a refused write', "await host.storage.set('k', 1).catch(() => {})", FULL_DISK, {}, 2],
-  ['does not wait, in version 0.18.0', "void host.storage.set('k', 1)", [], { version: '0.18.0' }, 1],
-])('a crash at the moment `unsaved`, and a module that %s', (_, code, faults, more, incarnation) => {
+  ['does not wait for its write', "void host.storage.set('k', 1)", [], 2],
+  ['waits for its write', "await host.storage.set('k', 1)", [], 1],
+  ['does not wait for a read', "void host.storage.get('k')", [], 1],
+  ['ignores a refused write', "await host.storage.set('k', 1).catch(() => {})", FULL_DISK, 2],
+])('a crash at the moment `unsaved`, and a module that %s', (_, code, faults, incarnation) => {
   const aimed = { crash: { ...restart.crash, when: 'unsaved' } };
-  expect(play('', [['0.5s', aimed], ...faults, ['1s', code]], more).node(0).incarnation).toBe(incarnation);
+  expect(play('', [['0.5s', aimed], ...faults, ['1s', code]]).node(0).incarnation).toBe(incarnation);
 });

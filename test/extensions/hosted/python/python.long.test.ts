@@ -1,12 +1,10 @@
 // `PEERSCOPE_PYTHON=python3.13 npm run test:long -- test/extensions/hosted/python` tests another version.
 
-import { createHash } from 'node:crypto';
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { isPythonProgram, loadPythonProgram } from '../../../../extensions/hosted/python/index.ts';
 import { findInterpreter } from '../../../../extensions/hosted/python/interpreter.ts';
-import { explainUnavailable } from '../../../../sim/contract/hosting.ts';
 import { drive, hasPython, setEnv, writeProject } from '../../support/languages.ts';
 
 /** Line 1 of each program. */
@@ -307,16 +305,6 @@ logging.error(sys.argv[1])`;
       expect(loadWith({}, ['fast']).identity).not.toBe(identity);
       expect(loadWith({ 'bin/other.py': '' }).identity).toBe(identity);
       expect(loadWith({ 'bin/node.py': files['bin/node.py'].replaceAll('\n', '\r\n') }).identity).toBe(identity);
-    });
-
-    test('with CRLF is the same program for a recording of 0.18.0, whose identity covered the line endings', () => {
-      const text = 'input()\r\nprint(1)\r\n';
-      const program = loadWith({ 'bin/node.py': text });
-      const hash = (data: string) => createHash('sha256').update(data).digest('hex');
-      const { version } = findInterpreter([], '.');
-      const recorded = hash(JSON.stringify([version, [], Boolean(process.env.PYTHONUNBUFFERED), hash(text), []]));
-      expect(explainUnavailable(program, recorded)).toBeNull();
-      expect(explainUnavailable(loadWith({ 'bin/node.py': `${text}#` }), recorded)).toContain('has changed');
     });
 
     test('keeps the code that it was loaded with', () => {

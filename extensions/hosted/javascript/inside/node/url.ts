@@ -10,7 +10,7 @@ export function createUrl(): object {
   const Url = borrowClass((url as unknown as { Url: new () => object }).Url);
   // These functions of the real Node test their arguments with `instanceof`, against its own classes.
   const toText = (value: unknown) => (value instanceof Url ? url.format(value) : (value as string));
-  const legacy = {
+  const wrappers = {
     parse: (value: unknown, ...flags: [boolean, boolean]) =>
       value instanceof Url ? value : url.parse(value as string, ...flags),
     resolve: (from: unknown, to: unknown) => url.resolve(toText(from), toText(to)),
@@ -18,7 +18,7 @@ export function createUrl(): object {
       url.format(value instanceof URL ? new url.URL(value.href) : value, options),
   };
   return withRefusals('url', {
-    ...borrowAll({ ...url, ...legacy }, /^[a-z]/),
+    ...borrowAll({ ...url, ...wrappers }, /^[a-z]/),
     URL,
     Url,
     URLSearchParams: borrowClass(url.URLSearchParams),

@@ -37,14 +37,11 @@ describe('addresses', () => {
   });
 
   test.each([
-    ['0.7.0', '80', '::ffff:10.0.0.2'],
-    ['0.7.0', "80, '0.0.0.0'", '10.0.0.2'],
-    ['0.6.0', '80', '10.0.0.2'],
-  ])('in version %s, a server on (%s) sees %s, and can connect to that', (version, where, address) => {
+    ['80', '::ffff:10.0.0.2'],
+    ["80, '0.0.0.0'", '10.0.0.2'],
+  ])('a server on (%s) sees %s, and can connect to that', (where, address) => {
     const server = `net.createServer(({ remoteAddress: to }) => net.connect(81, to, () => see(to))).listen(${where})`;
-    expect(runSockets([server, "net.createServer().listen(81); net.connect(80, 'n-0')"], { version })[0]).toEqual([
-      address,
-    ]);
+    expect(runSockets([server, "net.createServer().listen(81); net.connect(80, 'n-0')"])[0]).toEqual([address]);
   });
 
   test('the name of a later node resolves once that node exists', () => {
