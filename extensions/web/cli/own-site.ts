@@ -48,8 +48,8 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
   const replaced = new Set([...runs].flatMap(findReplaced));
   const contents = buildContents([...runs].filter(([name]) => !reached.has(name) && !replaced.has(name)));
   const lists = `<div class="own-lists"></div>${jsonScriptTag(contents, 'own-contents')}`;
-  // The language menu links to this page, and earlier versions linked to its old URL.
-  const manual = docPages(PROJECT).filter((page) => ['docs/how-to/translate', 'docs/languages'].includes(page.name));
+  // The language menu links to this page.
+  const manual = docPages(PROJECT).filter((page) => page.name === 'docs/how-to/translate');
   return {
     errors: context.errors,
     files: new Map([

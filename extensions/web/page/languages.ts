@@ -8,7 +8,7 @@ import type { TranslationFile } from '../translations/translation-file.ts';
 
 export const LANGUAGE_FOLDER = join(PROJECT, 'extensions/web/browser/language');
 
-/** Until 0.17.0 the files were in the second folder. An upgrade does not move one that a teacher has added. */
+/** A teacher's own file may be in the second folder: an upgrade does not move it. */
 const FOLDERS: readonly string[] = [LANGUAGE_FOLDER, join(PROJECT, 'web/language')];
 
 export const EMPTY_TRANSLATIONS: TranslationFile = { page: {}, run: {}, verdicts: {}, titles: {}, lessons: {} };

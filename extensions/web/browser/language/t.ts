@@ -36,7 +36,7 @@ export function t(english: string, values: Values = {}): string {
   return translator?.translateUi(english, values) ?? interpolate(Number(values.n) === 1 ? one : other, values);
 }
 
-/** Translates a choice of this question. An older translation file has the choice alone as its key. */
+/** Translates a choice of this question. The choice alone is the key for all other questions. */
 export const tChoice = (question: string, choice: string) =>
   translator?.translateUi(choiceKey(question, choice), {}) ?? t(choice);
 

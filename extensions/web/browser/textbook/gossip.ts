@@ -26,9 +26,7 @@ export const rumorExercise = (): Exercise => ({
   writeScenario(fields) {
     const k = readNumber(fields, 'k', 1, 5);
     // The last infective node needs about k · ln(nodes) rounds to lose interest.
-    // A URL has no version, and must keep its answer. Later versions draw other phases from a seed.
     return `system: gossip
-version: 0.11.0
 nodes: ${readNumber(fields, 'nodes', 4, 1000)}
 seed: ${readNumber(fields, 'seed', 0, 999_999)}
 duration: ${20 + 20 * k}s

@@ -56,7 +56,7 @@ test.each(LESSONS)('%s stays the same lesson if its author changes nothing', (na
     JSON.parse(JSON.stringify(value, (_, each) => (typeof each === 'string' ? each.trim() : each)));
   expect(trimmed(readRecording(new TextEncoder().encode(text), name))).toEqual({
     ...trimmed({ ...recording, engine: packageJson.version }),
-    // A lesson from before 0.7.0 gains the checksum of its results.
+    // A lesson without the checksum of its results gains one.
     ended: { observed: expect.any(Object), ...recording.ended },
   });
 });

@@ -23,7 +23,7 @@ describe('languages', () => {
     expect(messageOf(() => readTranslationFiles([join(folder, 'words')]))).toMatch(/words\/fr\.json: .*JSON/);
   });
 
-  test('are also read from the folder of earlier versions, unless the first folder has them', () => {
+  test('are also read from a second folder, unless the first folder has them', () => {
     writeFiles(folder, { 'new/es.json': '{}', 'old/es.json': '{ "page": { "a": "b" } }', 'old/ca.json': '{}' });
     const found = readTranslationFiles(['new', 'old', 'missing'].map((name) => join(folder, name)));
     expect([...found]).toEqual(['ca', 'es'].map((code) => [code, EMPTY_TRANSLATIONS]));
