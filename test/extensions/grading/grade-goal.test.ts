@@ -1,28 +1,31 @@
 import { expect, test } from 'vitest';
 import { gradeExercise } from '../../../extensions/grading/grade-goal.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { listVersionsFrom } from '../../../sim/scenario/version.ts';
 
-/** Before 0.5.0, files ignored the bandwidth of links, so the upload was fast enough. */
+/** A file of 40 Mbit takes 5 s on the slow link, and 0.05 s on the fast one. */
+const [SLOW, FAST] = ['8Mbit/s', '800Mbit/s'];
 const EXERCISE = {
   seeds: [1],
-  change: [{ key: 'nodes', name: 'nodes', values: [8] }],
+  change: [{ key: 'network.bandwidth', name: 'bandwidth', values: [SLOW, FAST] }],
   scenario: `
 system: chord
+nodes: 8
 duration: 2m
-network: { bandwidth: 8Mbit/s }
+network: { bandwidth: ${SLOW} }
 config: { files: { perPeer: 1, size: 5MB, shared: by upload } }
 workload: { upload: { every: 20s, count: 3 } }
 expect: [uploads latency: { max: { at most: 3s } }]`,
 };
 
 test.each([
-  ['0.4.0', true, 'reached', 0],
-  ['0.4.0', false, 'missed', 0],
-  ['0.5.0', true, 'missed', 1],
-])('in a lesson of %s, an attempt that claims %s has %s the goal', (version, passed, result, falseClaims) => {
-  const attempt = { values: { nodes: 8 }, runs: [{ seed: 1, passed, finding: '', messages: 0 }] };
+  [FAST, true, 'reached', 0],
+  [SLOW, false, 'missed', 0],
+  [SLOW, true, 'unconfirmed', 0],
+  [FAST, false, 'unconfirmed', 0],
+  ['9Gbit/s', true, 'not tried', 1],
+])('an attempt with %s that claims %s is %s, with %i false claims', (bandwidth, passed, result, falseClaims) => {
+  const attempt = { values: { 'network.bandwidth': bandwidth }, runs: [{ seed: 1, passed, finding: '', messages: 0 }] };
   const grader = { cache: { attempts: new Map() } };
-  const grade = gradeExercise(EXERCISE, listVersionsFrom(version), [attempt], systems.get('chord'), grader);
+  const grade = gradeExercise(EXERCISE, [attempt], systems.get('chord'), grader);
   expect([grade.result, grade.falseClaims.length]).toEqual([result, falseClaims]);
 });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { type AssignedScenario, createAssignments } from '../../../../extensions/grading/assignments.ts';
 import { createFileGrader } from '../../../../extensions/grading/homework/grade-file.ts';
+import packageJson from '../../../../package.json' with { type: 'json' };
 import { LIMITS, type Limits } from '../../../../player/lesson/budget.ts';
 import { systems as shipped } from '../../../../protocols/registry.ts';
 import type { Recording } from '../../../../sim/recording/recording.ts';
@@ -66,12 +67,28 @@ describe('a comment', () => {
 describe('a lesson', () => {
   const grade = graderFor([lesson]);
 
-  test('counts the tries up to the first that passes, and names each false claim once', async () => {
-    const tries = [claim('1ms', true), claim('5ms', true), claim('1s', false), claim('9s', true)];
+  test('counts the tries up to the first that passes', async () => {
+    const tries = [claim('1ms', false), claim('5ms', false), claim('1s', true), claim('9s', true)];
     expect(await grade(workText(lesson, 'Ana', { tries }))).toMatchObject({
       goal: { result: 'reached', attempts: 3, values: ['config.patience=1s'] },
+      check: 'ok',
+      remarks: [],
+    });
+  });
+
+  test('has an unconfirmed goal if a success does not recur, because any release may have made the attempt', async () => {
+    expect(await grade(workText(lesson, 'Ana', { tries: [claim('1ms', true)] }))).toMatchObject({
+      goal: { result: 'unconfirmed' },
+      check: 'ok',
+      remarks: [expect.stringContaining('attempt 1 reached the goal, but with this release it misses it')],
+    });
+  });
+
+  test('is edited if attempts have values that no UI offers, and names that once', async () => {
+    expect(await grade(workText(lesson, 'Ana', { tries: [claim('7s', true), claim('8s', true)] }))).toMatchObject({
+      goal: { result: 'not tried' },
       check: 'edited',
-      remarks: ['it says that an attempt reached the goal, but that attempt fails'],
+      remarks: ['an attempt has values that the exercise does not allow'],
     });
   });
 
@@ -125,6 +142,48 @@ describe('a challenge', () => {
       remarks: expect.arrayContaining([remark]),
     });
   });
+});
+
+describe.each([
+  ['this release', packageJson.version, { diverged: 'differs', unsolved: 'missed', unrepeated: 'reached' }],
+  ['an earlier release', '0.19.0', { diverged: 'earlier', unsolved: 'unconfirmed', unrepeated: 'unconfirmed' }],
+])('in the work of %s', (_, engine, expected) => {
+  const grade = graderFor([lesson, scenarioOf(PLAY)]);
+  const withOtherRun = (run: Recording) => ({ ...run, engine, ended: { ...run.ended, fingerprint: 'a'.repeat(16) } });
+  const play = (patience: string) => ({ ...record(PLAY, `overrides: [config.patience=${patience}]`), engine });
+  const gradeChallenge = (run: Recording) => grade(submissionText(run, 'Ana', { challenge: 'Wait' }));
+
+  test(`a run that does not recur is "${expected.diverged}"`, async () => {
+    expect(await grade(workText(withOtherRun(lesson), 'Ana', {}))).toMatchObject({
+      run: expected.diverged,
+      check: 'ok',
+    });
+    expect(await grade(recordingText(withOtherRun(plain)))).toMatchObject({ status: expected.diverged });
+  });
+
+  test('a solved challenge whose run recurs is reached', async () => {
+    expect(await gradeChallenge(play('1s'))).toMatchObject({ goal: { result: 'reached' }, check: 'ok', remarks: [] });
+  });
+
+  test(`a solved challenge whose run does not recur is ${expected.unrepeated}`, async () => {
+    const row = await gradeChallenge(withOtherRun(play('1s')));
+    expect(row).toMatchObject({ goal: { result: expected.unrepeated }, run: expected.diverged, check: 'ok' });
+  });
+
+  test(`a challenge that fails today is ${expected.unsolved}`, async () => {
+    expect(await gradeChallenge(play('5ms'))).toMatchObject({ goal: { result: expected.unsolved }, check: 'ok' });
+  });
+
+  test('a change by hand is caught', async () => {
+    const text = workText({ ...lesson, engine }, 'Ana', {}).replace('name: Ana', 'name: Bob');
+    expect(await grade(text)).toMatchObject({ check: 'edited' });
+  });
+});
+
+test("the override `version` in an earlier release's submission is no change by the student", async () => {
+  const run = { ...plain, engine: '0.19.0', overrides: ['version=0.19.0'] };
+  const row = await graderFor([scenarioOf(SCENARIO)])(submissionText(run, 'Ana'));
+  expect(row).toMatchObject({ run: 'unchanged', changes: [], check: 'ok' });
 });
 
 describe('a file that exceeds its budget gets a row, and the next one is graded', () => {
