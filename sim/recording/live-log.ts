@@ -63,7 +63,7 @@ const entry = z.discriminatedUnion('kind', [
 ]);
 
 /**
- * Returns the entries themselves: the schema would drop the tags of old logs.
+ * Returns the entries themselves: the schema would drop fields that a migration reads.
  * @param afterUs the time of the entry before them. @throws if they are malformed or out of order.
  */
 export function parseEntries(value: unknown, afterUs = -1): readonly LiveEntry[] {

@@ -38,11 +38,11 @@ export type LoggedStep = {
   readonly process: Address;
   /** Its `ctx.nowUs`. */
   readonly clockUs: number;
-  /** `hashBehaviour` of the step's effects; since format 4. */
+  /** `hashBehaviour` of the step's effects. */
   readonly behaviour?: number;
-  /** `hashEffects` of them: while the network runs, and in files of formats 2 and 3. */
+  /** `hashEffects` of them, which is stricter. A file has it only for a step without `behaviour`. */
   readonly effects?: number;
-  /** In its place, format 1 has a hash of the state. Only the fingerprint still uses that hash. */
+  /** For a step with neither: a number that the fingerprint covers, and that nothing compares. */
   readonly hash?: number;
 } & (
   | {

@@ -2,8 +2,8 @@
  * A student's progress in one lesson, as serializable data. A UI stores it on the student's device.
  */
 import { z } from 'zod';
+import { MOVES, type ProgressMove } from '../../migrations/moved-lessons.ts';
 import type { SettingValue } from './course.ts';
-import { MOVES, type ProgressMove } from './moved-lessons.ts';
 
 export interface StudentProgress {
   /** By the index of the step: the texts of the student's choices or typed answers, in order. */

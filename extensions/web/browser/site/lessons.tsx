@@ -1,5 +1,5 @@
 /** The course on the start page, with the student's progress on this device. */
-import { MOVES } from '../../../../sim/recording/lesson/moved-lessons.ts';
+import { MOVES } from '../../../../sim/migrations/moved-lessons.ts';
 import { formatSystem } from '../format.ts';
 import { t, tRun } from '../language/t.ts';
 import { loadWork } from '../lesson/progress.ts';

@@ -1,27 +1,37 @@
-/** Loads the scenario of a recording or a link, also if today's reader refuses a data file in it. */
+/** Loads the scenario of a recording or a link, and makes the migrations that need its plan. */
+
+import type { Recording, RecordingOrigin } from '../recording/recording.ts';
 import { shortProblemText } from '../scenario/errors/problem.ts';
 import { type LoadOptions, type LoadResult, loadScenario, parseRawScenario } from '../scenario/load.ts';
-import { isEarlier } from '../scenario/version.ts';
-import type { Recording, RecordingOrigin } from './recording.ts';
+import { withRequestIndexes } from './live-log.ts';
+import { isEarlier } from './releases.ts';
 
-type Stored = RecordingOrigin & Pick<Recording, 'earlier'>;
+type Stored = RecordingOrigin & Pick<Recording, 'earlier' | 'live'>;
+type Options = Pick<LoadOptions, 'file' | 'systems' | 'checkSize'>;
+
+interface Opened<T> {
+  /** What was given, as today's data. */
+  readonly stored: T;
+  readonly loaded: LoadResult;
+}
+
+export function loadStoredScenario<T extends Stored>(given: T, options: Options): Opened<T> {
+  const { stored, loaded } = loadWithoutRefusedFiles(given, options);
+  if (!loaded.ok || stored.live === undefined) return { stored, loaded };
+  return { stored: { ...stored, live: withRequestIndexes(stored.live, loaded.plan) }, loaded };
+}
 
 /**
- * An earlier release may have guessed at a file that has two readings. No guess is repeated: an override
+ * An earlier release may have guessed at a data file that has two readings. No guess is repeated: an override
  * removes the setting that names the file, and `earlier` says so. The scenario's text keeps the file.
- * @param today the release of this program.
  */
-export function loadStoredScenario<T extends Stored>(
-  stored: T,
-  options: Pick<LoadOptions, 'file' | 'systems' | 'checkSize'>,
-  today: string,
-): { readonly stored: T; readonly loaded: LoadResult } {
+function loadWithoutRefusedFiles<T extends Stored>(stored: T, options: Options): Opened<T> {
   const { engine, scenario, seed, overrides } = stored;
   const without = (settings: readonly string[]) => [...overrides, ...settings.map((each) => `${each}=`)];
   const load = (settings: readonly string[]) =>
     loadScenario(scenario.text, { ...options, overrides: without(settings), stored: true, seed: seed ?? undefined });
   const whole = load([]);
-  if (whole.ok || !isEarlier(engine, today)) return { stored, loaded: whole };
+  if (whole.ok || !isEarlier(engine)) return { stored, loaded: whole };
   const all = listFileSettings(stored);
   for (const settings of [...all.map((each) => [each]), all]) {
     const loaded = load(settings);

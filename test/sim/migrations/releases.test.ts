@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
+import { isEarlier, pinVersion } from '../../../sim/migrations/releases.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
-import { isEarlier, pinVersion } from '../../../sim/scenario/version.ts';
 
 test.each([
   ['0.3.9', '0.4.0', true],

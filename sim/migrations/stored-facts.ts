@@ -2,10 +2,10 @@
 import { formatFlow } from '../base/flow-style.ts';
 import type { Output } from '../contract/hosting.ts';
 import type { World } from '../contract/world.ts';
+import { listBranches } from '../recording/lecture.ts';
+import type { Recording, StoredFact } from '../recording/recording.ts';
 import type { LiveEntry } from '../scenario/live-log.ts';
 import type { Plan } from '../scenario/plan.ts';
-import { listBranches } from './lecture.ts';
-import type { Recording, StoredFact } from './recording.ts';
 
 /** By time, and then the outputs of hosted code, which have only an order. @param world for the names of processes. */
 export function listStoredFacts(recording: Recording, plan: Plan, world: World): readonly StoredFact[] {

@@ -2,22 +2,24 @@
  * Opens a recording of an earlier release whose run is another one today. It is recorded again in
  * memory, with each change and bookmark at its time. So no other code meets a run that differs.
  */
-import { ProgramError } from '../../sim/contract/hosting.ts';
-import { SetupError } from '../../sim/contract/system.ts';
-import { formatDuration, type Plan, Simulation } from '../../sim/index.ts';
-import { listBranches, toOtherBranch } from '../../sim/recording/lecture.ts';
-import { submittedBranch } from '../../sim/recording/lesson/submission.ts';
-import { listFailedExpectations } from '../../sim/recording/lost-effect.ts';
-import { explainRecordedOnly, withRecordedOutputs } from '../../sim/recording/outputs.ts';
-import { BY_TIME, recordAgain } from '../../sim/recording/recorder.ts';
-import type { EarlierRun, Injection, RecordedEntry, Recording } from '../../sim/recording/recording.ts';
-import { Replay } from '../../sim/recording/replay.ts';
-import { listStoredFacts } from '../../sim/recording/stored-facts.ts';
-import { describeIgnoredKey } from '../../sim/scenario/former.ts';
-import { type Action, namesEvent } from '../../sim/scenario/plan.ts';
-import { isEarlier } from '../../sim/scenario/version.ts';
-import type { RunData } from '../run-data.ts';
-import { placeStops } from './draft-stops.ts';
+
+import { formatDuration } from '../base/time.ts';
+import { ProgramError } from '../contract/hosting.ts';
+import { SetupError } from '../contract/system.ts';
+import { Simulation } from '../engine/simulation.ts';
+import { listBranches, toOtherBranch } from '../recording/lecture.ts';
+import { submittedBranch } from '../recording/lesson/submission.ts';
+import { listFailedExpectations } from '../recording/lost-effect.ts';
+import { explainRecordedOnly, withRecordedOutputs } from '../recording/outputs.ts';
+import { BY_TIME, recordAgain } from '../recording/recorder.ts';
+import type { EarlierRun, Injection, RecordedEntry, Recording } from '../recording/recording.ts';
+import { Replay } from '../recording/replay.ts';
+import { type Action, namesEvent, type Plan } from '../scenario/plan.ts';
+import { isEarlier, THIS_RELEASE } from './releases.ts';
+import { listStoredFacts } from './stored-facts.ts';
+
+/** Finds the times of the bookmarks that name an event, such as a recovery. Only the player knows these. */
+type PlaceStops = (branch: Recording, plan: Plan) => Recording;
 
 /** The last event at which a branch is known to be as recorded, and its time. */
 interface Agreement {
@@ -27,10 +29,10 @@ interface Agreement {
 
 /**
  * The recording itself, unless an earlier release made it and one of its runs differs.
- * @param plan of its scenario, without outputs or a log. @param today the release of this program.
+ * @param plan of its scenario, without outputs or a log.
  */
-export function withTodaysRun(stored: Recording, plan: Plan, today: string): Recording {
-  if (!isEarlier(stored.engine, today)) return stored;
+export function withTodaysRun(stored: Recording, plan: Plan, placeStops: PlaceStops): Recording {
+  if (!isEarlier(stored.engine)) return stored;
   const submitted = submittedBranch(stored);
   const listRuns = (plan: Plan) => [
     ...listBranches(stored, plan),
@@ -52,9 +54,9 @@ export function withTodaysRun(stored: Recording, plan: Plan, today: string): Rec
   const skipped = new Set(stored.earlier?.skipped);
   const runs = branches.map(({ recording, plan }, index) => {
     const agreed = agreements[index];
-    if (agreed === null) return { ...recording, engine: today };
+    if (agreed === null) return { ...recording, engine: THIS_RELEASE };
     const given = isCut ? cutAt(recording, agreed, skipped) : withoutStaleChanges(recording, plan, agreed, skipped);
-    return repeat(given, plan, today, agreed);
+    return repeat(placeStops(given, plan), plan, agreed);
   });
   const { lecture, sheet } = stored;
   const main = lecture?.earlier.length ?? 0;
@@ -131,41 +133,11 @@ function cutAt(recording: Recording, agreed: Agreement, skipped: Set<string>): R
 }
 
 /** Records one branch again. Its texts stay as they are, also if they name a process that this run lacks. */
-function repeat(given: Recording, plan: Plan, today: string, agreed: Agreement): Recording {
-  const placed = placeStops(given, plan, () => {});
-  const bare = ('what' in placed ? given : placed).moments.map((each) =>
-    each.kind === 'bookmark' ? { ...each, look: null, choices: null } : each,
-  );
-  const again = recordAgain({ ...given, moments: bare }, plan, today, agreed.event);
+function repeat(given: Recording, plan: Plan, agreed: Agreement): Recording {
+  const bare = given.moments.map((each) => (each.kind === 'bookmark' ? { ...each, look: null, choices: null } : each));
+  const again = recordAgain({ ...given, moments: bare }, plan, THIS_RELEASE, agreed.event);
   const moments = again.moments.map(({ event, us, fingerprint }, index) => {
     return { ...given.moments[index], event, us, fingerprint };
   });
   return { ...again, moments };
-}
-
-/** What the command and each UI say. */
-export function describeEarlierRun({ release, sameUntilUs, skipped, endedUs }: EarlierRun): string {
-  const time = formatDuration(sameUntilUs);
-  return [
-    endedUs === undefined
-      ? `Made with release ${release}. Today's run differs after ${time}, so notes and answers may no longer fit.`
-      : `Made with release ${release}. Only its first ${time} of ${formatDuration(endedUs)} fit today's code, and are played. "replay --no-tui" lists all that it stores.`,
-    ...(skipped.length === 0 ? [] : [`Not repeated: ${skipped.join(', ')}.`]),
-  ].join(' ');
-}
-
-/**
- * A recording stores no verdict of an expectation, and a release may judge the same events differently.
- * Null if no verdict can have changed.
- */
-export function describeUncomparedVerdicts({ engine }: Recording, { expect }: Plan, today: string): string | null {
-  if (expect.length === 0 || !isEarlier(engine, today)) return null;
-  return `The verdicts of its expectations are today's: release ${engine} stored none, and may have given others.`;
-}
-
-/** For a link without a recording. Only its fingerprint could show that the run is the same. */
-export function describeEarlierLink({ engine, fingerprint }: RunData, plan: Plan, today: string): string | null {
-  if (fingerprint === null && isEarlier(engine, today))
-    return `Made with release ${engine}. The link has no fingerprint, so today's run may be another one.`;
-  return describeIgnoredKey(plan.written ?? {}, today);
 }

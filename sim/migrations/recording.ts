@@ -1,16 +1,16 @@
 /**
- * Turns what an earlier release wrote into today's data. Each migration is a pure function, and
- * `readRecording` applies them once. None of them changes how the simulator behaves. The spellings of
- * scenarios are in `scenario/former.ts`.
+ * Turns the recording of an earlier release into today's data. `readRecording` applies these migrations.
+ * If a release changes a default, a new row writes the former value into the overrides.
  *
  * A submission and a page keep the `engine` of their recording, so a second application must change nothing.
  */
 
+import { hasTasks } from '../recording/lesson/submission.ts';
+import type { RecordedBranch, RecordedEntry, Recording } from '../recording/recording.ts';
 import { parseYaml } from '../scenario/syntax/document.ts';
 import { isRawMap } from '../scenario/syntax/raw.ts';
-import { isEarlier } from '../scenario/version.ts';
-import { hasTasks } from './lesson/submission.ts';
-import type { RecordedBranch, RecordedEntry, Recording } from './recording.ts';
+import { isEarlier } from './releases.ts';
+import { migrateSettingPath } from './scenario.ts';
 
 interface Migration {
   /** The first release that does not write the old form. */
@@ -22,11 +22,19 @@ const MIGRATIONS: readonly Migration[] = [
   { before: '0.2.0', apply: withParticipants },
   { before: '0.8.0', apply: withoutLaterTraits },
   { before: '0.21.0', apply: withoutVersionOverrides },
+  { before: '0.21.0', apply: withServiceOverrides },
   { before: '0.21.0', apply: withTodaysEntries },
 ];
 
+/** Drops `lesson.replaces`, which only hid another lesson from lists. The schema would refuse it. */
+export function withoutFormerKeys(content: unknown): unknown {
+  if (!isRawMap(content) || !isRawMap(content.lesson)) return content;
+  const { replaces: _, ...lesson } = content.lesson;
+  return { ...content, lesson };
+}
+
 /** A draft names no release, and may be of any. */
-export function migrate(recording: Recording): Recording {
+export function migrateRecording(recording: Recording): Recording {
   if (recording.engine === '') return withTodaysEntries(recording);
   const due = MIGRATIONS.filter(({ before }) => isEarlier(recording.engine, before));
   return due.reduce((each, { apply }) => apply(each), recording);
@@ -68,6 +76,12 @@ function withDefaults(recording: Recording, defaults: readonly string[]): Record
 /** These overrides selected the behaviour of a release, and would look like a student's edits. */
 function withoutVersionOverrides(recording: Recording): Recording {
   return { ...recording, overrides: recording.overrides.filter((each) => !each.startsWith('version=')) };
+}
+
+/** The controls of `play` are migrated too, and grading compares a submission's overrides with them. */
+function withServiceOverrides(recording: Recording): Recording {
+  if (parseYaml(recording.scenario.text).get('system') !== 'news') return recording;
+  return { ...recording, overrides: recording.overrides.map(migrateSettingPath) };
 }
 
 const FORMER_PANELS = new Map([
