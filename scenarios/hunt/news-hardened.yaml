@@ -5,7 +5,7 @@
 system: news
 variant: hardened
 duration: 3m
-config: { users: 6, agents: 2, commissions: 2, replicas: 2, areas: 3, standby: true }
+config: { users: 6, agents: 2, services: 2, replicas: 2, areas: 3, standby: true }
 network: { latency: { exponential: 20ms }, loss: 1%, calm: 2m, links: [ { between: [ database, standby ], bandwidth: 256kbit/s } ] }
 workload:
   - publish: { rate: 1/s }

@@ -4,7 +4,7 @@
 system: news
 variant: hardened
 duration: 1m
-config: { users: 3, agents: 2, commissions: 2, replicas: 1, areas: 2, standby: true, readLimit: 3 }
+config: { users: 3, agents: 2, services: 2, replicas: 1, areas: 2, standby: true, readLimit: 3 }
 network: { latency: { uniform: [2ms, 30ms] } }
 workload:
   - publish: { rate: 1/s }

@@ -7,7 +7,7 @@ system: news
 variant: described
 duration: 3m
 check: 1s
-config: { users: 6, agents: 2, commissions: 2, replicas: 2, areas: 3 }
+config: { users: 6, agents: 2, services: 2, replicas: 2, areas: 3 }
 network: { latency: { exponential: 20ms }, loss: 1% }
 workload:
   - publish: { rate: 1/s }

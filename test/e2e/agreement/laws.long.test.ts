@@ -57,9 +57,13 @@ describe.each(Object.keys(STARTERS))('the starter of %s', (system) => {
   });
 });
 
-test('the laws catch the judge of 0.19.0, which rated a list by the end of its operation', () => {
-  const run = { ...withOneFault('superpeer', 'hardened', 'slow links'), settings: ['version=0.19.0'] };
-  expect(listUnexcused(planRun(run)).map(({ law }) => law)).toContain('span');
+test('the laws catch a judge that rates a result only by the end of its operation', () => {
+  const plan = planRun(withOneFault('superpeer', 'hardened', 'slow links'));
+  const { judge } = plan.system;
+  const verdict = (state, _atStart, record, world) =>
+    judge.verdict(state, state, { ...record, startUs: world.nowUs }, world);
+  const mutant = { ...plan, system: { ...plan.system, judge: { ...judge, verdict } } };
+  expect(listUnexcused(mutant).map(({ law }) => law)).toContain('span');
 });
 
 const readCase = (name: string) =>

@@ -23,7 +23,6 @@ const OF_PROPERTIES = {
   sometimes: 'passed',
   violated: 'passed',
   'permanently violated': 'failed',
-  'violated for good': 'failed',
   'eventually by 1s': 'passed',
   'eventually within 100ms of 5100ms': 'failed',
   'eventually within 10s of the last fault': 'passed',

@@ -29,7 +29,7 @@ const at = '2s';
 const SCENARIOS: readonly Json[] = [
   { seed: 2 },
   { variant: 'correct' },
-  { version: '0.3.0', churn: { leaves: '20/s', keep: 3 } },
+  { churn: { leaves: '20/s', keep: 3 } },
   { sample: '3s', measure: { from: '2s' } },
   { measure: { until: '4s', every: '1s', metrics: 'bytes sent per node' } },
   { faults: { at, crash: 'n1' }, expect: { 'ideal ring': 'violated' }, check: '3s' },

@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import { chord } from '../../../protocols/chord/index.ts';
 import { planOf } from '../../../sim/index.ts';
 
-test.each(['chord', 'stabilization', 'tables'])('%s.ts reads no trait, mode or version', (name) => {
+test.each(['chord', 'stabilization', 'tables'])('%s.ts reads no trait or mode', (name) => {
   const { config } = planOf(chord, {});
   const modes = Object.keys(config).filter((key) => ['boolean', 'string'].includes(typeof config[key]));
   const code = readFileSync(`protocols/chord/${name}.ts`, 'utf8');
   const reads = code
     .match(/config\.\w+|\{[\w, ]+\}(?= = (ctx\.)?config|: ChordConfig)/g)
     .flatMap((read) => read.match(/\w+/g));
-  expect(reads.filter((key) => [...modes, 'traits', 'uncorrected'].includes(key))).toEqual([]);
+  expect(reads.filter((key) => [...modes, 'traits'].includes(key))).toEqual([]);
 });
 
 test('a setting with its default value gives an equal configuration, so shrinking can remove it', () => {

@@ -1,12 +1,11 @@
-// Every system confirms only what it has saved. With `version: 0.4.0` it trusts its disk, as it did
-// then. The fault matrix crosses the same faults with all others.
+// Every system confirms only what it has saved. The fault matrix crosses the same faults with all others.
 
 import { describe, expect, test } from 'vitest';
 import { SECOND, Simulation } from '../../../sim/index.ts';
 import { loadText } from '../../support/load-text.ts';
 
-function run(scenario: string, version: string | null = null): Simulation {
-  const simulation = new Simulation(loadText(version === null ? scenario : `version: ${version}\n${scenario}`).plan);
+function run(scenario: string): Simulation {
+  const simulation = new Simulation(loadText(scenario).plan);
   simulation.run();
   return simulation;
 }
@@ -40,8 +39,8 @@ expect: { files survive restarts: always }`;
     expect(violations(simulation)).toEqual([]);
   });
 
-  test('was confirmed and lost in version 0.4.0', () => {
-    const simulation = run(scenario('writes: refused'), '0.4.0');
+  test('is confirmed and reported as lost if the disk loses the write', () => {
+    const simulation = run(scenario('writes: lost'));
     expect(verdicts(simulation).at(-1)).toMatch(/correct|done/);
     expect(violations(simulation)).toEqual([`${node} restarted without new`]);
   });
@@ -78,12 +77,10 @@ expect:
   const textsRead = ({ history }: Simulation) => history.at(-1)?.outcome?.news?.map(({ text }) => text);
 
   test('publishes only when the disk of its database has room again', () => {
-    const full = scenario(badDisk('writes: refused, for: 10s', '18s'));
-    const simulation = run(full);
+    const simulation = run(scenario(badDisk('writes: refused, for: 10s', '18s')));
     expect(simulation.history[0].endUs).toBeGreaterThan(20 * SECOND);
     expect(textsRead(simulation)).toEqual(['goal']);
     expect(violations(simulation)).toEqual([]);
-    expect(textsRead(run(full, '0.4.0'))).toEqual([]);
   });
 
   test('does not call a reading correct that lacks news which a disk has lost', () => {
@@ -96,12 +93,10 @@ expect:
     const quiet = run(scenario('{ at: 10s, disk: { nodes: database, latency: 30ms } }'));
     // The response takes three hops of 50 ms, from the end of the write to the client.
     const duringWriteUs = quiet.history[0].endUs - 150_000 - 15_000;
-    const slow = scenario(badDisk('latency: 30ms', `${duringWriteUs}us`));
-    const simulation = run(slow);
+    const simulation = run(scenario(badDisk('latency: 30ms', `${duringWriteUs}us`)));
     expect(textsRead(simulation)).toEqual(['goal']);
     expect(verdicts(simulation)).toEqual(['correct', 'correct']);
     expect(violations(simulation)).toEqual([]);
-    expect(verdicts(run(slow, '0.4.0'))[0]).toBe('duplicate');
   });
 
   test('expels a standby with a full disk, which then cannot take over without the news', () => {
@@ -110,7 +105,6 @@ expect:
     const simulation = run(scenario(faults, '', 'standby: true'));
     expect(simulation.history[0].endUs).toBeLessThan(18 * SECOND);
     expect(textsRead(simulation)).toEqual(['goal']);
-    expect(textsRead(run(scenario(faults, '', 'standby: true'), '0.4.0'))).toEqual([]);
   });
 
   test('has clients that use no idempotency key twice, although their disk was full at a start', () => {
@@ -118,7 +112,6 @@ expect:
       { at: 15s, crash: { nodes: ana, restart: after 10s } }`;
     const again = scenario(faults, '- { at: 30s, publish: { node: ana, area: sport, text: penalty } }');
     expect(textsRead(run(again))).toEqual(['penalty']);
-    expect(verdicts(run(again, '0.4.0'))[1]).not.toBe('correct');
   });
 });
 
@@ -134,7 +127,6 @@ faults:
   - { at: 82s, crash: { nodes: n1, restart: after 1s } }
 script: [ { at: 85s, addFile: { node: n1, file: new } }, { at: 100s, whoHas: { node: n2, file: new } } ]`;
   expect(verdicts(run(scenario)).at(-1)).toMatch(/fresh|stale/);
-  expect(verdicts(run(scenario, '0.4.0')).at(-1)).toBe('missing');
 });
 
 test('a node whose start was not saved does not outrank its later registrations', () => {
@@ -149,7 +141,6 @@ faults:
 workload: { register: { every: 1s, by: node-1, from: 3s, until: 7s } }
 script: { at: 10s, addResource: { node: node-1, resource: new } }`;
   expect(verdicts(run(scenario)).at(-1)).toBe('correct');
-  expect(verdicts(run(scenario, '0.4.0')).at(-1)).toBe('lost');
 });
 
 test.each(
@@ -172,5 +163,4 @@ participants: { north: { role: superpeer }, south: { role: superpeer }, balancer
 faults: ${faults}
 expect: { registered once: always }`;
   expect(violations(run(scenario))).toEqual([]);
-  expect(violations(run(scenario, '0.4.0'))).toEqual(['ana is registered with north and with south']);
 });

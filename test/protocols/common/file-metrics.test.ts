@@ -154,7 +154,6 @@ test.each([
   ['in reach', '', 1],
   ['on the same side of a partition', 'faults: { at: 20s, partition: [[p-1, p-2], rest] }', 1],
   ['behind a partition', 'faults: { at: 20s, partition: [p-1, rest] }', 0],
-  ['behind a partition, in version 0.9.0', 'version: 0.9.0\nfaults: { at: 20s, partition: [p-1, rest] }', 1],
   ['unable to respond', 'faults: { at: 20s, degrade: { from: p-1, to: p-2, loss: 100% } }', 0],
   ['paused', 'faults: { at: 20s, pause: { nodes: p-1, for: 5s } }', 0],
   ['behind a NAT', 'network: { nat: { nodes: p-1, timeout: 200ms } }', 0],

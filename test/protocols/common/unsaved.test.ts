@@ -8,10 +8,10 @@ describe.each([
   { system: superpeer, search: 'search' },
 ])('the judge of $system.name', ({ system, search }) => {
   /** Ana saves a change from 2 s to 3 s, and cannot register it. Bob searches during and after. */
-  function verdicts(change: string, file: string, version = '') {
+  function verdicts(change: string, file: string) {
     const { history } = runScenario(
       system,
-      `${version} duration: 5s, config: { wanted: [new], strikes: 5 },
+      `duration: 5s, config: { wanted: [new], strikes: 5 },
       participants: { hub: { role: ${system.name} }, ana: { files: [old] }, bob: { files: [] } },
       faults: [{ at: 1s, disk: { nodes: ana, latency: 1s } }, { at: 2s, isolate: ana }],
       script: [
@@ -27,6 +27,5 @@ describe.each([
     ['removeResource', 'old', 'stale'],
   ])('counts %s from the end of its write', (change, file, bad) => {
     expect(verdicts(change, file)).toEqual(['correct', bad]);
-    expect(verdicts(change, file, 'version: 0.5.0,')).toEqual([bad, bad]);
   });
 });

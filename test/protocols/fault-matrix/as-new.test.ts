@@ -1,5 +1,4 @@
-// Faults that once left lasting damage. Version 0.13.0 still has it, which shows that each case
-// reaches its bug.
+// Sequences of faults that easily leave lasting damage, and that random cases seldom reach.
 
 import { expect, test } from 'vitest';
 import { SECOND, Simulation } from '../../../sim/index.ts';
@@ -38,10 +37,9 @@ test.each([
      faults: [ ${partition('0-2', 1, '130s')}, ${[0, 1, 2, 3, 4, 5].map((i) => restart(`n${i}`, 30 + 15 * i, '5s'))} ]`,
   ],
 ])('Chord forms one ring after %s', (_, scenario) => {
-  const isIdeal = (version: string) =>
-    run(`${version} system: chord, duration: 200s, ${scenario}, expect: { ideal pointers: stable by 200s }`).watches[0]
-      .holds;
-  expect([isIdeal(''), isIdeal('version: 0.13.0,')]).toEqual([true, false]);
+  const isIdeal = run(`system: chord, duration: 200s, ${scenario}, expect: { ideal pointers: stable by 200s }`)
+    .watches[0].holds;
+  expect(isIdeal).toBe(true);
 });
 
 test('the cost of probing dead peers has a limit, however many have died', () => {
@@ -65,13 +63,11 @@ test.each([
     `{ at: 10s, pause: { nodes: first, for: 3s } }, ${restart('second', 15, '10ms')}, { at: 40s, crash: second }`,
   ],
 ])('news survives a crash after the arbiter has granted a late claim of %s', (_, faults) => {
-  const fails = (version: string) =>
-    run(`${version} system: news, variant: hardened, duration: 80s, config: { areas: [ sport ] },
+  const { history } = run(`system: news, variant: hardened, duration: 80s, config: { areas: [ sport ] },
       participants: { ana: { subscriptions: [ sport ] }, first: { role: database }, second: { role: database } },
       faults: [ { at: 10s, pause: { nodes: arbiter, for: 10s } }, ${faults} ],
-      script: [ { at: 60s, publish: { node: ana, area: sport, text: after } } ]`).history.at(-1).judgement.verdict ===
-    'failed';
-  expect([fails(''), fails('version: 0.13.0,')]).toEqual([false, true]);
+      script: [ { at: 60s, publish: { node: ana, area: sport, text: after } } ]`);
+  expect(history.at(-1).judgement.verdict).toBe('correct');
 });
 
 const outage = (kind: string, nodes: string, forS: number, delayS: number, overlaps = false) => ({
@@ -119,8 +115,13 @@ test.each([
     ],
   },
 ])('$system is as good as new after $after', ({ system, seed, outages }) => {
-  const column = SYSTEMS[system];
-  const old = { ...column, scenario: { ...column.scenario, version: '0.13.0' } };
-  expect(findLastingDamage(column, seed, outages)).toBe(null);
-  expect(findLastingDamage(old, seed, outages)).not.toBe(null);
+  expect(findLastingDamage(SYSTEMS[system], seed, outages)).toBe(null);
+});
+
+test('the search for lasting damage finds the two rings of a Chord that never merges them', () => {
+  const { scenario } = SYSTEMS.chord;
+  const mutant = { ...SYSTEMS.chord, scenario: { ...scenario, config: { ...scenario.config, reunite: 'off' } } };
+  const outages = [outage('partition', 'pair-1 pair-2 peer-1 peer-2', 30, 1)];
+  expect(findLastingDamage(SYSTEMS.chord, 1, outages)).toBe(null);
+  expect(findLastingDamage(mutant, 1, outages)).not.toBe(null);
 });

@@ -87,9 +87,8 @@ function writeScenario({ system, scenario, updates, queries, recoveryS }: Column
   for (const atS of [firstS, secondS])
     workload.push(...clients(queries, atS, 4, { rate: '3/s' }), ...clients(updates, atS + 6, 2, { rate: '1/s' }));
   const settings = { system, seed, duration: `${secondS + INSPECTION_S}s`, sample: '1h', check: '1h' };
-  const version = process.env.PEERSCOPE_AS_VERSION;
   const network = { latency: { uniform: ['10ms', '30ms'] } };
-  return { firstS, secondS, scenario: { version, ...settings, network, ...scenario, faults, workload } };
+  return { firstS, secondS, scenario: { ...settings, network, ...scenario, faults, workload } };
 }
 
 /** The properties that are false at this time, and the operations that go wrong from then on. */

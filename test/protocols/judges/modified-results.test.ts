@@ -31,7 +31,7 @@ const FROM_NEWS = { retries: 0, by: null };
 
 const ADD_SONG = '{ at: 10s, addResource: { node: holder, resource: song } }';
 const PUBLISH = '{ at: 3s, publish: { node: reader, area: art, text: hello } }';
-const read = (atS: number, more = '') => `{ at: ${atS}s, read: { node: reader, area: art, ${more} } }`;
+const read = (atS: number) => `{ at: ${atS}s, read: { node: reader, area: art, ${more} } }`;
 const search = (name: string, atS: number, resource = 'song') =>
   `{ at: ${atS}s, ${name}: { node: seeker, resource: ${resource} } }`;
 const SHARERS = 'participants: { seeker: { files: [a] }, holder: { files: [b] } }';
@@ -174,7 +174,7 @@ describe.each(TABLES)('$system.name', ({ system, head, rows }) => {
     const earlier = history
       .slice(0, -1)
       .flatMap((each) => (each.operation.kind === operation.kind ? each.outcome : []));
-    const holdsWith = (give: Answer, more = '') => {
+    const holdsWith = (give: Answer) => {
       const handle = (state, input, ctx, original) => {
         const given = ctx.nowUs < startUs ? input : give(earlier, input.operation);
         if ('operation' in given) return original(state, { ...input, ...given }, ctx);
@@ -182,11 +182,10 @@ describe.each(TABLES)('$system.name', ({ system, head, rows }) => {
         return state;
       };
       const modified = modify(system, { name: 'modified', operations: { [role]: { [operation.kind]: handle } } });
-      return run(modified, more + scenario).watches[0].firstViolation === null;
+      return run(modified, scenario).watches[0].firstViolation === null;
     };
     expect(holdsWith(correct ?? answer(outcome)), 'with the correct result').toBe(true);
     expect(holdsWith(forbidden), 'with the forbidden result').toBe(false);
-    expect(holdsWith(forbidden, 'version: 0.15.0, '), 'as in the version that missed it').toBe(true);
   });
 
   test('each property about results has a row', () => {

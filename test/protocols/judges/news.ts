@@ -116,7 +116,7 @@ export const newsJudges: Judges = {
       by: 'a database that does not know requests again',
       machines: without('idempotencyKeys'),
       parts: {
-        settings: { commissions: 1, clientTimeout: '1s' },
+        settings: { services: 1, clientTimeout: '1s' },
         actions: [
           at(10 * SECOND, { kind: 'pause', who: named('commission1-1'), forUs: 4 * SECOND }),
           ask(10.5, 'user1', 'publish', sport),
@@ -204,7 +204,7 @@ export const newsJudges: Judges = {
     'no assignment is overwritten': {
       by: 'agents that overwrite the assignments of each other',
       machines: without('comparesAndSets'),
-      parts: { settings: { agents: 2, commissions: 4, areas: 6 } },
+      parts: { settings: { agents: 2, services: 4, areas: 6 } },
       finds:
         '46ms: sport was assigned to commission2, although commission1 served it and was alive (4 such cases, this is the last)',
     },
@@ -335,7 +335,7 @@ export const newsJudges: Judges = {
       by: 'a database that does not know requests again',
       machines: without('idempotencyKeys'),
       parts: {
-        settings: { commissions: 1, clientTimeout: '1s' },
+        settings: { services: 1, clientTimeout: '1s' },
         actions: [at(14 * SECOND, { kind: 'pause', who: named('commission1-1'), forUs: 4 * SECOND })],
       },
       finds: 'duplicate: published 2 times',

@@ -1,4 +1,4 @@
-/** A judge checks a case, or says that it did not. Version 0.6.0 misjudged each of these. */
+/** A judge checks a case, or says that it did not. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -8,11 +8,8 @@ import { simulate } from '../../../lib/test.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { mutateSystem } from '../../../sim/tools/hunt/mutants.ts';
 
-/** Today, and in version 0.6.0. */
-const resultsOf = (system, scenario: object) =>
-  [{}, { version: '0.6.0' }].map(
-    (version) => simulate(system, { duration: '20s', ...scenario, ...version }).finish().report.result,
-  );
+const resultOf = (system, scenario: object) =>
+  simulate(system, { duration: '20s', ...scenario }).finish().report.result;
 
 test.each([
   ['undecided', 'gossip', 'config: { expiry: never }, expect: { no zombie: always }'],
@@ -31,7 +28,7 @@ test.each([
     'config: { strikes: 50 }, faults: { at: 5s, crash: node-3 }, expect: { detection time max: { at most: 1s } }',
   ],
 ])('%s: %s with %s', (result, name, keys) => {
-  expect(resultsOf(systems.get(name), parse(`{ nodes: 4, ${keys} }`))).toEqual([result, 'passed']);
+  expect(resultOf(systems.get(name), parse(`{ nodes: 4, ${keys} }`))).toBe(result);
 });
 
 test('a property that is off does not make a hunt without expectations undecided', async () => {
@@ -48,7 +45,7 @@ test.each([
 ])('a readLimit does not hide the bug of %s', (name, property) => {
   const { play: _, config, ...scenario } = parse(readFileSync(`scenarios/${name}.yaml`, 'utf8'));
   const limited = { ...scenario, config: { ...config, readLimit: 1000 }, expect: [{ [property]: 'always' }] };
-  expect(resultsOf(news, limited)).toEqual(['failed', 'passed']);
+  expect(resultOf(news, limited)).toBe('failed');
 });
 
 test.each([
@@ -59,7 +56,7 @@ test.each([
     script: [ { at: 1s, addFile: { node: n1, file: x } }, { at: 1s, addFile: { node: n1, file: y } }, { at: 3s, removeFile: { node: n1, file: x } } ] }`);
   const confirmsEarly = mutateSystem(gossip, { kind: 'send before save', name: 'operation "removeFile"' });
   const losesOlder = mutateSystem(gossip, { kind: 'drop save', name: 'operation "addFile"' });
-  expect([gossip, confirmsEarly, losesOlder].map((system) => resultsOf(system, scenario)[0])).toEqual([
+  expect([gossip, confirmsEarly, losesOlder].map((system) => resultOf(system, scenario))).toEqual([
     'passed',
     'failed',
     'failed',
@@ -92,5 +89,5 @@ test.each([
   }));
   const network = { latency: { uniform: ['5ms', '80ms'] } };
   const scenario = { variant: 'hardened', nodes: 2, network, script, expect: [{ 'correct results': 'always' }] };
-  expect(resultsOf(systems.get(name), scenario)).toEqual(['passed', 'failed']);
+  expect(resultOf(systems.get(name), scenario)).toBe('passed');
 });

@@ -120,11 +120,8 @@ describe.each([
 test.each([
   ['slow rounds', { config: { t2: '8s', expiry: 'never' } }],
   ['a mass crash', { faults: crash('any 75%') }],
-])('anti-entropy leaves no residue with %s, where version 0.16.0 has one', (_, changes) => {
-  const read = (version?: string) =>
-    measure('gossip', only('gossip', 'residue'), { ...changes, version }).residue.value;
-  expect(read()).toBe(0);
-  expect(read('0.16.0')).toBeGreaterThan(0.01);
+])('anti-entropy leaves no residue with %s', (_, changes) => {
+  expect(measure('gossip', only('gossip', 'residue'), changes).residue.value).toBe(0);
 });
 
 test('a paused replica has failed over when a request to it has timed out, and not if the pause ends before', () => {

@@ -7,8 +7,8 @@ import { runPlan } from '../../support/protocols/runs.ts';
 import { planFrom } from '../../support/protocols/scenarios.ts';
 
 /** Both users publish twice at the same time, after the faults, which begin one second apart. */
-function resultsAfter(faults: readonly string[], config: string, head = ''): string[] {
-  const scenario = `${head} variant: hardened, duration: 40s, network: { latency: 5ms }, config: { users: 2, ${config} },
+function resultsAfter(faults: readonly string[], config: string): string[] {
+  const scenario = `variant: hardened, duration: 40s, network: { latency: 5ms }, config: { users: 2, ${config} },
     faults: [${faults.map((fault, i) => `{ at: ${2 + i}s, ${fault} }`)}],
     script: [${[1, 1, 2, 2].map((user) => `{ at: 15s, publish: { node: user${user} } }`)}]`;
   const outcomes = runPlan(news, planFrom(news, scenario), { watch: [] }).outcomes('publish');
@@ -27,7 +27,6 @@ test.each([
   ['one of two agents is down', ['crash: agent1'], 'agents: 2'],
 ])('publications succeed if %s', (_, faults, config) => {
   expect(resultsAfter(faults, config)).toEqual(['published']);
-  expect(resultsAfter(faults, config, 'version: 0.5.0,')).not.toEqual(['published']);
 });
 
 test.each([
@@ -51,5 +50,4 @@ test('a standby catches up and takes over although its snapshot, one packet, tak
   ];
   const config = `${PAIR}, areas: 1, services: 1, shipEvery: 500ms`;
   expect(resultsAfter(faults, config)).toEqual(['published']);
-  expect(resultsAfter(faults, config, 'version: 0.7.0,')).not.toEqual(['published']);
 });

@@ -382,6 +382,5 @@ recoversWithDefaults(news, {
 
 coversAllBut(news, {
   'these servers are fixed': ['join of agent', 'join of arbiter', 'join of database'],
-  'the former name of `services`': ['config.commissions'],
   'the model begins with users who are logged in; they may log out and in': ['config.autoLogin'],
 });

@@ -7,7 +7,7 @@ import { runs } from '../../support/long.ts';
 import { badVerdicts, expectSoundRun, runScenario, violationsOf } from '../../support/protocols/sound-runs.ts';
 
 const USUAL = {
-  ...{ users: 3, administrators: 2, areas: 2, agents: 2, commissions: 2, replicas: 2, compactAfter: 3 },
+  ...{ users: 3, administrators: 2, areas: 2, agents: 2, services: 2, replicas: 2, compactAfter: 3 },
   ...{ healthEvery: '2s', healthTimeout: '400ms', enrolEvery: '1500ms', retryAfter: '200ms', giveUpAfter: '3s' },
   ...{ clientTimeout: '900ms', gatewayTimeout: '600ms', databaseTimeout: '350ms' },
 };

@@ -22,7 +22,7 @@ test.each(['isolate: { nodes: user1, for: 20s }', 'crash: { nodes: user1, restar
   },
 );
 
-test('news that an earlier version has marked as read stays read', () => {
+test('news that a reading without a cursor has marked as read stays read', () => {
   const { config } = planFrom(news, CLUSTER);
   let tables = initialTables(config);
   const transact = (statement) => {

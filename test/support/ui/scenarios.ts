@@ -42,7 +42,7 @@ config: { superpeers: 2, catalogue: 12, numFiles: 2 }
 workload: [ { search: { rate: 1/s, from: 2s } } ]
 ${SMALL_RUN}`,
   news: `system: news
-config: { users: 3, commissions: 2, replicas: 2, areas: 2 }
+config: { users: 3, services: 2, replicas: 2, areas: 2 }
 workload: [ { publish: { rate: 1/s } } ]
 ${SMALL_RUN}`,
   gossip: `system: gossip

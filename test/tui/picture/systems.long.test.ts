@@ -55,7 +55,7 @@ const BUSY: Readonly<Record<string, (nodes: number) => string>> = {
   superpeer: (nodes) =>
     `system: superpeer\nnodes: ${nodes}\nconfig: { superpeers: ${servers(nodes)}, catalogue: 60 }\nworkload: [ { search: { rate: 5/s } } ]\n${network}${crashes}`,
   news: (nodes) =>
-    `system: news\nconfig: { users: ${nodes}, commissions: ${servers(nodes)}, standby: true }\nworkload: [ { publish: { rate: 5/s } }, { read: { rate: 5/s } } ]\n${network}${crashes}`,
+    `system: news\nconfig: { users: ${nodes}, services: ${servers(nodes)}, standby: true }\nworkload: [ { publish: { rate: 5/s } }, { read: { rate: 5/s } } ]\n${network}${crashes}`,
   gossip: (nodes) =>
     `system: gossip\nnodes: ${nodes}\nconfig: { t1: 10s, t2: 500ms, t3: 500ms, suspicion: 3s }\n${network}${crashes}`,
 };

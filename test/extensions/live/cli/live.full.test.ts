@@ -125,7 +125,7 @@ test('no confirmed article is lost when the news database is killed again and ag
       system: news
       variant: hardened
       duration: 1s
-      config: { areas: [sport], commissions: 1, replicas: 1 }
+      config: { areas: [sport], services: 1, replicas: 1 }
       participants: { luis: { subscriptions: [sport] }, database: { role: database } }
       supervise: { nodes: database, after: 10ms }
       expect: [no acknowledged publish is lost: always, no publish appears twice: always]`,

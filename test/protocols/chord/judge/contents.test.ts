@@ -12,8 +12,8 @@ const upload = (at: string, node = '10', key = 15) =>
   `{ at: ${at}, upload: { node: '${node}', file: a, key: ${key} } }`;
 const DOWNLOAD = "{ at: 20s, download: { node: '10', file: a, key: 15 } }";
 
-function run(script: readonly string[], version = '') {
-  const simulation = new Simulation(loadText(`{ ${version} ${RING}, script: [${script}] }`).plan);
+function run(script: readonly string[]) {
+  const simulation = new Simulation(loadText(`{ ${RING}, script: [${script}] }`).plan);
   simulation.run();
   const { world, judged, history } = simulation;
   return {
@@ -39,11 +39,6 @@ describe('if replica 30 has missed the second upload', () => {
     expect(verdict).toBe('stale');
     expect(violation('no stored key lost')).toBe('no live member has the last upload of a (key 15)');
   });
-
-  test('the judge of version 0.10.0 notices nothing', () => {
-    const { verdict, violation } = run(CRASHED, 'version: 0.10.0,');
-    expect([verdict, violation('no stored key lost')]).toEqual(['correct', null]);
-  });
 });
 
 test('either of two concurrent uploads may remain', () => {
@@ -51,15 +46,12 @@ test('either of two concurrent uploads may remain', () => {
   expect([verdict, violation('no stored key lost'), violation('keys in place')]).toEqual(['correct', null, null]);
 });
 
-test.each([
-  ['', true],
-  ['version: 0.13.0,', false],
-])('with "%s" the next upload of a closed-loop client replaces its last one: %s', (version, isReplaced) => {
+test('the next upload of a closed-loop client replaces its last one', () => {
   const workload = 'workload: { upload: { clients: 1, count: 2, file: a, key: 15 } }';
-  const simulation = new Simulation(loadText(`{ ${version} ${RING}, ${workload} }`).plan);
+  const simulation = new Simulation(loadText(`{ ${RING}, ${workload} }`).plan);
   simulation.run();
   const files = simulation.history.map(({ id, operation }) => ({ ...operation.file, upload: id }));
-  expect(files.map((file) => wasReplaced(file, simulation.judged.contents))).toEqual([isReplaced, false]);
+  expect(files.map((file) => wasReplaced(file, simulation.judged.contents))).toEqual([true, false]);
 });
 
 test('a file does not stand in for one with the same name and another key', () => {
@@ -76,5 +68,4 @@ test('a disk that loses the second upload violates `files survive restarts`', ()
     "{ at: 5s, crash: { nodes: '10', restart: after 1s } }",
   ];
   expect(run(script).violation('files survive restarts')).toBe('10 restarted with other contents of a');
-  expect(run(script, 'version: 0.10.0,').violation('files survive restarts')).toBe(null);
 });

@@ -224,15 +224,13 @@ test('a join reads few processes of a large ring', () => {
 });
 
 test.each([
-  ['join: { id: 19 }', '', 'up'],
-  ['restart: 19', '', 'up'],
-  ['restart: all', '', 'gone'],
-  ['join: { id: 19, files: 2 }', '', 'gone'],
-  ['join: { id: 19 }', 'version: 0.12.0', 'gone'],
-  ['restart: 19', 'version: 0.12.0', 'gone'],
-])('after 19 has left, { %s } with "%s" leaves it %s', (action, version, status) => {
+  ['join: { id: 19 }', 'up'],
+  ['restart: 19', 'up'],
+  ['restart: all', 'gone'],
+  ['join: { id: 19, files: 2 }', 'gone'],
+])('after 19 has left, { %s } leaves it %s', (action, status) => {
   const script = `script: [ { at: 1s, leave: 19 }, { at: 5s, ${action} } ]`;
-  const text = `system: chord\nduration: 6s\nconfig: { idBits: 5, ids: [3, 11, 19, 27] }\n${script}\n${version}`;
+  const text = `system: chord\nduration: 6s\nconfig: { idBits: 5, ids: [3, 11, 19, 27] }\n${script}`;
   const simulation = new Simulation(loadText(text).plan);
   simulation.run();
   expect(processes(simulation).map((each) => each.status)).toEqual(['up', 'up', status, 'up']);

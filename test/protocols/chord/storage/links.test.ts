@@ -33,17 +33,9 @@ describe.each([
     const taken = { verdict: 'correct', seconds: 5 };
     expect(run(network)).toMatchObject({ upload: taken, download: taken });
   });
-
-  test('version 0.4.0 ignores the limit', () => {
-    expect(run(`${network}\nversion: 0.4.0`).download).toEqual({ verdict: 'correct', seconds: 0 });
-  });
 });
 
 const DEGRADED = 'faults: { at: 1s, degrade: { bandwidth: 8Mbit/s } }';
-
-test('version 0.7.0 ignores a degraded bandwidth', () => {
-  expect(run(`${DEGRADED}\nversion: 0.7.0`).download.seconds).toBe(0);
-});
 
 test.each(['network: { bandwidth: 8Mbit/s }', DEGRADED])('with %s, each copy is one more transfer', (limit) => {
   expect(run(limit, 3).upload).toEqual({ verdict: 'correct', seconds: 15 });

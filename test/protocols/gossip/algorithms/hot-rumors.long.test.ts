@@ -23,22 +23,21 @@ function mean(runs: number, measure: (seed: number) => number): number {
   return Array.from({ length: runs }, (_, seed) => measure(seed + 1)).reduce((a, b) => a + b) / runs;
 }
 
-test.each([
-  ['random', '', 'random'],
-  ['together', '', 'together'],
-  ['random', 'version: 0.11.0', 'together'],
-])('a push rumor with `phase: %s` %s is as fast as a plain model of the phase %s', (phase, version, modelled) => {
-  const simulated = mean(30, (seed) => {
-    const simulation = runText(`${version}
+test.each(['random', 'together'])(
+  'a push rumor with `phase: %s` is as fast as a plain model of that phase',
+  (phase) => {
+    const simulated = mean(30, (seed) => {
+      const simulation = runText(`
 system: gossip
 seed: ${seed}
 nodes: ${PEERS}
 duration: 9s
 config: { strategy: rumor, rumor: { response: blind, k: 20 }, t2: 1s, publishers: 1, updates: once, phase: ${phase} }
 network: { latency: 1ms }`);
-    return simulation.plan.system.summary(simulation.summary())['rounds to 50%'];
-  });
-  const expected = mean(500, (seed) => modelRoundsToHalf(modelled, new Stream(seed)));
-  // Three standard errors. The two phases differ by two rounds.
-  expect(Math.abs(simulated - expected)).toBeLessThan(0.35);
-});
+      return simulation.plan.system.summary(simulation.summary())['rounds to 50%'];
+    });
+    const expected = mean(500, (seed) => modelRoundsToHalf(phase, new Stream(seed)));
+    // Three standard errors. The two phases differ by two rounds.
+    expect(Math.abs(simulated - expected)).toBeLessThan(0.35);
+  },
+);

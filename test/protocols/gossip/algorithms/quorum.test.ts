@@ -32,14 +32,12 @@ test('the majority side of a partition has a quorum, and the minority side has n
     .flat();
   const actions = ['partition: [[n0, n1], [n2]]', ...majority, publish(2, 'n2')];
   expect(run('nodes: 3', actions).verdicts()).toEqual({ done: 8, fresh: 8, unanswered: 1 });
-  expect(run('nodes: 3, version: 0.5.0', actions).verdicts().unanswered).toBeGreaterThan(1);
 });
 
 test('a write survives a rolling restart on every member, also on its writer', () => {
   const peers = ['n0', 'n1', 'n2'];
   const actions = [publish(3), ...peers.map(restart), ...peers.map((peer) => read(peer, 1))];
   expect(run('nodes: 3', actions).verdicts('filesOf')).toEqual({ fresh: 3 });
-  expect(run('nodes: 3, version: 0.5.0', actions).verdicts('filesOf')).toEqual({ missing: 3 });
 });
 
 test.each(['described', 'hardened'])('%s: a restart does not bring an expired copy back', (variant) => {

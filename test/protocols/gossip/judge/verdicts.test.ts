@@ -161,9 +161,8 @@ test.each([
   const scenario = `duration: 10s, participants: { writer: { files: [old] }, reader: {} }, config: { phase: together },
     script: [{ at: 4s, disk: { nodes: writer, latency: 2s } }, { at: 5s, ${change}: { node: writer, file: ${file} } },
       { at: 6s, whoHas: { node: reader, file: ${file} } }, { at: 8s, whoHas: { node: reader, file: ${file} } }]`;
-  const verdictsOf = (text: string) => runPlan(gossip, planFrom(gossip, text), { watch: [] }).verdicts('whoHas');
-  expect(verdictsOf(scenario)).toEqual({ fresh: 1, [verdictOnceSaved]: 1 });
-  expect(verdictsOf(`version: 0.5.0, ${scenario}`)).toEqual({ [verdictOnceSaved]: 2 });
+  const verdicts = runPlan(gossip, planFrom(gossip, scenario), { watch: [] }).verdicts('whoHas');
+  expect(verdicts).toEqual({ fresh: 1, [verdictOnceSaved]: 1 });
 });
 
 describe('a version from before a restart, with the number of the newest version,', () => {

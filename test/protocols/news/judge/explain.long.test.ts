@@ -20,7 +20,7 @@ const CASES: Readonly<Record<string, Case>> = {
   'the database is down': { actions: isDown('database') },
   'the primary database is down': { settings: { standby: true }, actions: isDown('database') },
   'a commission is down': {
-    settings: { commissions: 2, areas: 2, healthEvery: '20s' },
+    settings: { services: 2, areas: 2, healthEvery: '20s' },
     actions: [at(4.5 * SECOND, crash(['commission1', 'commission1-1'])), publishes],
     properties: ['no operation fails needlessly'],
   },
@@ -44,7 +44,7 @@ const CASES: Readonly<Record<string, Case>> = {
     properties: ['no unread news is lost'],
   },
   'three agents assigned an area': {
-    settings: { agents: 3, commissions: 4, areas: 4 },
+    settings: { agents: 3, services: 4, areas: 4 },
     properties: ['no assignment is overwritten', 'no area is served by two nodes'],
   },
   'news outlive their area': {
@@ -58,7 +58,7 @@ test('each bad answer and violated property is explained', async () => {
     variant: 'described',
     durationUs: 10 * SECOND,
     network: { latency: { kind: 'constant', us: 5 * MILLISECOND } },
-    settings: { users: 2, commissions: 1, replicas: 1, areas: 1, giveUpAfter: '2s', clientTimeout: '1s' },
+    settings: { users: 2, services: 1, replicas: 1, areas: 1, giveUpAfter: '2s', clientTimeout: '1s' },
   } as const;
   await expect(whyInAll(news, common, CASES)).toMatchFileSnapshot('testdata/why.txt');
 });

@@ -28,8 +28,8 @@ const SCENARIOS = [
   'script: [{ at: 1s, scale: { users: 3 } }]',
   'script: [{ at: 1s, scale: { commission9: 1 } }]',
   'script: [{ at: 1s, scale: { editors: 1 } }]',
-  'script: [{ at: 1s, join: { commission: commission1 } }]',
-  'script: [{ at: 1s, join: { commission: editors } }]',
+  'script: [{ at: 1s, join: { service: commission1 } }]',
+  'script: [{ at: 1s, join: { service: editors } }]',
 ];
 
 test('invalid settings are refused with a reason, and those at the limit are accepted', async () => {

@@ -27,7 +27,7 @@ describe('later', () => {
     expect(join({})).toEqual(user('user3'));
     expect(join({ name: 'pia' }, { autoLogin: false })).toEqual(user('pia', null));
     expect(join({ service: 'commission2' })).toEqual(replica('commission2-3', 'commission2', 3));
-    expect(join({ commission: 'commission1', name: 'spare' })).toEqual(replica('spare', 'commission1', 2));
+    expect(join({ service: 'commission1', name: 'spare' })).toEqual(replica('spare', 'commission1', 2));
   });
 
   test('a newcomer without a name goes to the commission with the fewest replicas, if it has lost some for good', () => {

@@ -114,13 +114,11 @@ describe('new users', () => {
     history.map(({ operation, judgement }) => `${operation.kind} ${judgement?.verdict}`);
 
   test.each(['', 'area: sport'])('keep the readings going under churn (%s)', (area) => {
-    const countLate = (version: string) =>
-      run(
-        `${version} duration: 40s, churn: { nodes: client, sessions: { length: 10s } }, workload: { read: { every: 500ms, from: 20s, ${area} } }`,
-      ).history.filter(({ outcome }) => outcome?.kind === 'news').length;
+    const late = run(
+      `duration: 40s, churn: { nodes: client, sessions: { length: 10s } }, workload: { read: { every: 500ms, from: 20s, ${area} } }`,
+    ).history.filter(({ outcome }) => outcome?.kind === 'news').length;
     // Of 40 arrivals, at most 9 are the first of a user.
-    expect(countLate('')).toBeGreaterThanOrEqual(30);
-    expect(countLate('version: 0.11.0,')).toBe(0);
+    expect(late).toBeGreaterThanOrEqual(30);
   });
 
   test.each([
@@ -138,6 +136,5 @@ describe('new users', () => {
     );
     const keys = `duration: 2s, script: [{ at: 1s, join: 1 }, ${readings}]`;
     expect(new Set(listResults(run(keys)))).toEqual(new Set(['read refused']));
-    expect(listResults(run(`version: 0.11.0, ${keys}`))).toContain('read wrong');
   });
 });

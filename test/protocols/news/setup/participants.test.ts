@@ -162,7 +162,7 @@ describe('what is not named', () => {
   test('is as the settings say', () => {
     const run = played(`system: news
 duration: 1s
-config: { commissions: 1, replicas: 1 }
+config: { services: 1, replicas: 1 }
 participants: { ana: {} }
 `);
     expect(processes(run).map((line) => line.split(' ')[0])).toEqual([
@@ -250,11 +250,6 @@ describe('at the start', () => {
     expect(users.map(({ admin, subscriptions }) => [admin, subscriptions.length])).toEqual(Array(3).fill([false, 2]));
   });
 
-  test('`services` overrides its former name, which still works', () => {
-    expect(deployed({ commissions: 3 }).commissions).toHaveLength(3);
-    expect(deployed({ commissions: 3, services: 1 }).commissions).toHaveLength(1);
-  });
-
   test('areas have names up to the tenth, and then numbers', () => {
     expect(deployed({ areas: 12 }).areas.join(' ')).toBe(
       'sport politics culture science weather music travel film chess food area11 area12',
@@ -287,8 +282,8 @@ describe('at the start', () => {
       'config: { users: 1, administrators: 1 }, participants: { ana: { admin: true } }',
       'config: { users: 2 }, participants: { ana: {} }',
       'config: { administrators: 2 }, participants: { ana: { admin: true }, ben: {} }',
-      'config: { commissions: 1 }, participants: { one: { role: node } }',
-      'config: { commissions: 2 }, participants: { one: { role: node } }',
+      'config: { services: 1 }, participants: { one: { role: node } }',
+      'config: { services: 2 }, participants: { one: { role: node } }',
       'config: { standby: false }, participants: { one: { role: database } }',
       `config: { standby: true }, participants: { ${databases} }`,
       'participants: { arbiter: {} }',
@@ -299,7 +294,7 @@ describe('at the start', () => {
       'config: { areas: [a|b] }',
       'participants: { one: { role: node, replicas: many } }',
       'script: [{ at: 1s, join: { name: user1 } }]',
-      'script: [{ at: 1s, join: { commission: agent1 } }]',
+      'script: [{ at: 1s, join: { service: agent1 } }]',
       'script: [{ at: 1s, scale: { agent1: 2 } }]',
     ];
     await expect(problemsIn(news, scenarios)).toMatchFileSnapshot('testdata/deployments.txt');

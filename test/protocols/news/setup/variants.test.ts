@@ -47,7 +47,7 @@ describe('flaw 2: a request that timed out is executed again', () => {
     seed: 2,
     durationUs: 60 * SECOND,
     network: QUICK,
-    settings: { users: 4, commissions: 1, replicas: 1, areas: 1, clientTimeout: '1s' },
+    settings: { users: 4, services: 1, replicas: 1, areas: 1, clientTimeout: '1s' },
     // What arrives at a paused node waits there, and is done when it goes on.
     actions: [
       at(10 * SECOND, pause('commission1-1', 3 * SECOND)),
@@ -80,7 +80,7 @@ describe('flaw 3: two agents assign an area to different nodes at the same time'
     seed: 1,
     durationUs: 40 * SECOND,
     network: QUICK,
-    settings: { users: 6, agents: 2, commissions: 4, replicas: 1, areas: 6 },
+    settings: { users: 6, agents: 2, services: 4, replicas: 1, areas: 6 },
     workload: [work('publish', 2)],
     actions: [at(10.5 * SECOND, crash(['commission1', 'commission1-1'], 10 * SECOND))],
   };
@@ -108,7 +108,7 @@ describe('flaw 3: two agents assign an area to different nodes at the same time'
 });
 
 describe('flaw 4: unread news are read and then marked', () => {
-  const setting = { users: 2, commissions: 1, replicas: 2, areas: 1, subscriptions: 1 };
+  const setting = { users: 2, services: 1, replicas: 2, areas: 1, subscriptions: 1 };
   const twoReadings: PlanParts = {
     durationUs: 30 * SECOND,
     network: QUICK,
@@ -179,7 +179,7 @@ describe('flaw 5: an area is deleted during a publication', () => {
   const parts = (delayMs: number): PlanParts => ({
     durationUs: 7 * SECOND,
     network: QUICK,
-    settings: { users: 2, commissions: 1, replicas: 1, areas: 1 },
+    settings: { users: 2, services: 1, replicas: 1, areas: 1 },
     actions: [
       ask(5, 'user2', 'publish', { area: 'sport', text: 'x' }),
       ask(5 + delayMs / 1000, 'user1', 'deleteArea', { area: 'sport' }),
@@ -278,7 +278,7 @@ describe('hardened, under many seeds, faults and loads', () => {
             variant: 'hardened',
             seed,
             durationUs: 60 * SECOND,
-            settings: { users: 8, agents: 2, commissions: 3, replicas: 2, standby, databaseTimeout: '2s' },
+            settings: { users: 8, agents: 2, services: 3, replicas: 2, standby, databaseTimeout: '2s' },
             network: { loss, latency: { kind: 'exponential', meanUs: latencyUs } },
             workload: everything(busy),
             faultRates: faulty.map((name) => often(crash(name, downUs), perSecond, UNTIL)),
@@ -310,7 +310,7 @@ describe('hardened, under many seeds, faults and loads', () => {
         variant: 'described',
         seed,
         durationUs: 60 * SECOND,
-        settings: { users: 4, agents: 2, commissions: 3, replicas: 2, giveUpAfter: '8s' },
+        settings: { users: 4, agents: 2, services: 3, replicas: 2, giveUpAfter: '8s' },
         network: { loss: 0.02 },
         workload: everything(2),
         faultRates: ['commission1', 'commission2-1', 'commission2-2', 'agent1'].map((name) =>

@@ -6,7 +6,7 @@ import { scene } from '../../../../protocols/news/show/scene.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { focusOn, momentOf } from '../../../support/protocols/scenarios.ts';
 
-const RETRIES = `variant: described, duration: 1m, config: { users: 1, commissions: 1, replicas: 2, areas: 1 },
+const RETRIES = `variant: described, duration: 1m, config: { users: 1, services: 1, replicas: 2, areas: 1 },
   network: { latency: 10ms }, script: { at: 22s, publish: { node: user1, text: stop press } },
   faults: [ { at: 20s, degrade: { between: [gateway, client], latency: 1s, for: 10s } }, { at: 35s, crash: commission1-2 } ]`;
 

@@ -25,10 +25,7 @@ describe('the picture', () => {
   const UNUSED = { shape: 'square', state: 'apart', word: 'not in use' };
 
   test('has a column for each role, and links from the replicas', () => {
-    const harness = new JudgeHarness({ users: 2, areas: 3, commissions: 1, replicas: 2 }).assign(
-      'commission1',
-      'sport',
-    );
+    const harness = new JudgeHarness({ users: 2, areas: 3, services: 1, replicas: 2 }).assign('commission1', 'sport');
     harness.world.patch('commission1', { replicas: [3] });
     harness.world.patch('commission1-1', { queue: waiting(2), atDatabase: 3 });
     harness.world.patch('database', { queue: waiting(4) });
@@ -54,7 +51,7 @@ describe('the picture', () => {
   });
 
   test('says the duty of each database that is alive, and has links only to a primary that is up', () => {
-    const harness = new JudgeHarness({ standby: true, commissions: 1 });
+    const harness = new JudgeHarness({ standby: true, services: 1 });
     const notes = () => ['database', 'standby'].map((name) => markOf(harness, name)?.note);
     const linked = () => sceneOf(harness).links?.map(({ to }) => harness.world.process(to).name);
     expect(notes()).toEqual(['primary', 'looks for the primary']);
@@ -66,7 +63,7 @@ describe('the picture', () => {
   });
 
   test('names a lost primary, and the standby that takes over', () => {
-    const harness = new JudgeHarness({ standby: true, commissions: 1 }).stop('database');
+    const harness = new JudgeHarness({ standby: true, services: 1 }).stop('database');
     expect(sceneOf(harness).facts?.[0]).toEqual([['✗ no primary: database is down', 'wrong']]);
     harness.world.patch('arbiter', { configuration: { epoch: 2, primary: 1, inSync: [1] } });
     harness.world.patch('standby', { duty: 'primary' });

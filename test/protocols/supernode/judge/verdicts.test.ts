@@ -122,29 +122,26 @@ test('a supernode has no list of its own files', () => {
   expect(moment(0).rate(0, { kind: 'list' }, { kind: 'listed', files: [] })).toEqual({ verdict: 'wrong', why });
 });
 
-describe.each([
-  ['today', '', { added: 'lost', removed: 'stale', listed: 'wrong' }],
-  ['in version 0.10.0', 'version: 0.10.0,', { added: 'correct', removed: 'correct', listed: 'correct' }],
-])('of two files with the same content, %s,', (_, version, expected) => {
+describe('of two files with the same content,', () => {
   const copy = { name: 'copy', content: 'content of a' };
   const file = { id: idFor('a'), name: 'copy' };
   const add = "{ at: 1s, addResource: { node: zoe, resource: copy, content: 'content of a' } }";
   /** The moment when zoe has made the change at 2s, and her supernode has not heard of it. */
-  const justAfter = (script: string) => moment(2 * SECOND + MS, script, version);
+  const justAfter = (script: string) => moment(2 * SECOND + MS, script);
 
-  test(`an addition that is not in the index is ${expected.added}`, () => {
+  test('an addition that is not in the index is lost', () => {
     const { rate } = justAfter(add.replace('1s', '2s'));
-    expect(rate(ZOE, { kind: 'addResource', file: copy }, { kind: 'added', ...file }).verdict).toBe(expected.added);
+    expect(rate(ZOE, { kind: 'addResource', file: copy }, { kind: 'added', ...file }).verdict).toBe('lost');
   });
 
-  test(`a removal that is not in the index is ${expected.removed}`, () => {
+  test('a removal that is not in the index is stale', () => {
     const { world, judged } = justAfter(`${add}, { at: 2s, removeResource: { node: zoe, resource: copy } }`);
     const record = { ...world.pending()[0], outcome: { kind: 'removed', ...file } };
-    expect(supernode.judge.verdict(judged, judged, record, world).verdict).toBe(expected.removed);
+    expect(supernode.judge.verdict(judged, judged, record, world).verdict).toBe('stale');
   });
 
-  test(`a list with the name of the other file is ${expected.listed}`, () => {
-    expect(justAfter('').rate(ZOE, { kind: 'list' }, { kind: 'listed', files: [file] }).verdict).toBe(expected.listed);
+  test('a list with the name of the other file is wrong', () => {
+    expect(justAfter('').rate(ZOE, { kind: 'list' }, { kind: 'listed', files: [file] }).verdict).toBe('wrong');
   });
 });
 

@@ -38,7 +38,6 @@ describe('the configuration', () => {
     ['participants: { ana: { files: [a, b] }, bo: {} }', 102],
     ['participants: { ana: { files: [] } }', 100],
     [`${NAMED}, config: { catalogue: 100 }`, 102],
-    [`${NAMED}, version: 0.15.0`, 102],
   ])('with %s, random searches draw from %d names', (keys, count) => {
     expect(superpeer.requestedFiles(planFrom(superpeer, `duration: 1s, ${keys}`).config)).toHaveLength(count);
   });

@@ -8,7 +8,7 @@ const BROKEN = `system: news
 variant: described
 seed: 1
 duration: 30s
-config: { users: 1, commissions: 1, replicas: 1, areas: 1 }
+config: { users: 1, services: 1, replicas: 1, areas: 1 }
 network: { latency: 10ms }
 faults: { at: 5s, degrade: { between: [gateway, client], latency: 1s, for: 10s } }
 script: { at: 7s, publish: { node: user1, text: hello } }

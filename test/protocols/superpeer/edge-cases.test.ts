@@ -1,4 +1,4 @@
-// Fixed bugs of the superpeers. Scenarios with an earlier `version` still have them.
+// Rare timings and topologies of the superpeers, which random cases seldom reach.
 
 import { expect, test } from 'vitest';
 import { EMPTY_REGISTRY, register } from '../../../protocols/common/registrations.ts';
@@ -10,9 +10,9 @@ import { badVerdicts, runScenario, violationsOf } from '../../support/protocols/
 
 const PEER = 5;
 
-/** A peer misses two pings, and stores an upload while the second one is in flight. */
-function isStillRegistered(version: string): boolean {
-  const { config } = loadText(`${version}\nsystem: superpeer\nduration: 1s\nconfig: { strikes: 2 }`).plan;
+test('an upload does not renew the registration of a peer, which may be waiting for it to expire', () => {
+  // The peer misses two pings, and stores an upload while the second one is in flight.
+  const { config } = loadText('system: superpeer\nduration: 1s\nconfig: { strikes: 2 }').plan;
   const ctx = { config, nowUs: 0, reply() {}, note() {} };
   const registered = register({ ...EMPTY_REGISTRY, uploads: null }, PEER, { name: 'ana', version: 1 }, [], 0);
   const ping = { peer: PEER, registration: registered.lastRegistration };
@@ -23,12 +23,7 @@ function isStillRegistered(version: string): boolean {
     { kind: 'stored', version: 2, resources: ['new'] },
     ctx,
   );
-  return has(onPingEnded(stored, ping, null, ctx).registrations, PEER);
-}
-
-test('an upload does not renew the registration of a peer, which may be waiting for it to expire', () => {
-  expect(isStillRegistered('')).toBe(false);
-  expect(isStillRegistered('version: 0.4.0')).toBe(true);
+  expect(has(onPingEnded(stored, ping, null, ctx).registrations, PEER)).toBe(false);
 });
 
 const FAR_FILE = `participants: { ana: { via: superpeer-1, files: [] }, bob: { via: superpeer-4, files: [b] } },
@@ -38,38 +33,26 @@ test.each([
   [
     'a search finds a file two hops away, although a detour arrives first',
     `config: { ttl: 2, topology: [[1, 2], [1, 3], [2, 3], [3, 4]] }, ${FAR_FILE}`,
-    'search is false negative',
   ],
-  [
-    'a search uses the links of both partners',
-    `config: { redundancy: 2, topology: line }, ${FAR_FILE}`,
-    'search is false negative',
-  ],
+  ['a search uses the links of both partners', `config: { redundancy: 2, topology: line }, ${FAR_FILE}`],
   [
     'the copy of a partner that restarts behind a partition does not prolong a registration',
     `variant: hardened, seed: 3, nodes: 1, config: { redundancy: 2 }, network: { latency: 10ms }, faults: [
       { at: 300ms, partition: { between: [0-1, rest], for: 8s } },
       { at: 1.6s, crash: { nodes: [superpeer-2, superpeer-3], restart: after 600ms } }]`,
-    'registered once',
   ],
   [
     'a peer fails over in time, although its clock was set back',
     `variant: hardened, participants: { ana: { via: superpeer-1 } }, script: [
       { at: 1s, skew: { nodes: ana, by: -1h } }, { at: 1s, crashHost: superpeer-1 }, { at: 14s, listResources: { node: ana } }]`,
-    'listResources is failed',
   ],
-])('%s', (_, scenario, formerly) => {
-  const problems = (version: string) => {
-    const simulation = runScenario(superpeer, `${version} duration: 15s, ${scenario}`);
-    return [...badVerdicts(simulation), ...violationsOf(simulation, ['registered once'])];
-  };
-  expect(problems('')).toEqual([]);
-  expect(problems('version: 0.5.0,')).toEqual([expect.stringContaining(formerly)]);
+])('%s', (_, scenario) => {
+  const simulation = runScenario(superpeer, `duration: 15s, ${scenario}`);
+  expect([...badVerdicts(simulation), ...violationsOf(simulation, ['registered once'])]).toEqual([]);
 });
 
 test('a peer that is leaving refuses an upload', () => {
   const scenario = `duration: 5s, config: { superpeers: 1 }, participants: { ana: { files: [] }, bob: { files: [] } },
     script: [{ at: 2s, upload: { node: ana, resource: a } }, { at: 2.2s, leave: bob }]`;
-  const outcome = (version: string) => runScenario(superpeer, version + scenario).history[0].outcome.kind;
-  expect(['', 'version: 0.5.0, '].map(outcome)).toEqual(['failed', 'uploaded']);
+  expect(runScenario(superpeer, scenario).history[0].outcome.kind).toBe('failed');
 });

@@ -1,4 +1,4 @@
-// Bugs of Chord that later versions fixed. Scenarios with an earlier `version` still have them.
+// Rare timings and settings of Chord, which random cases seldom reach.
 
 import { expect, test } from 'vitest';
 import { blankState } from '../../../protocols/chord/state.ts';
@@ -10,8 +10,6 @@ import { loadText } from '../../support/load-text.ts';
 
 const listLive = ({ world }: Simulation) => liveProcesses(world);
 
-const OLD = 'version: 0.4.0';
-
 function run(text: string): Simulation {
   const simulation = new Simulation(loadText(text).plan);
   simulation.run();
@@ -19,27 +17,24 @@ function run(text: string): Simulation {
 }
 
 test('with recursive routing, the rings merge after a long partition', () => {
-  const isIdeal = (version: string) =>
-    run(`${version}
+  const isIdeal = run(`
 system: chord
 duration: 4m
 config: { idBits: 6, ids: [ 10, 20, 30, 40 ], routing: recursive }
 faults: { at: 10s, partition: { between: [ [ '10', '20' ], rest ], for: 60s } }
 expect: { ideal ring: stable by 4m }`).watches[0].holds;
-  expect(isIdeal('')).toBe(true);
-  expect(isIdeal(OLD)).toBe(false);
+  expect(isIdeal).toBe(true);
 });
 
 test('a peer that drops a successor which is twice in its list keeps its low fingers', () => {
   const successor = { id: 20, address: 1 };
-  const lowestFinger = (version: string) => {
-    const { config } = loadText(`${version}\nsystem: chord\nduration: 1s\nconfig: { idBits: 6 }`).plan;
-    const blank = blankState({ me: { id: 10, address: 0 }, bootstraps: [] });
-    return config.rules.dropHead(withSuccessors(blank, [successor, successor], config), { config, note() {} })
-      .fingers[0];
-  };
-  expect(lowestFinger('')).toBe(successor);
-  expect(lowestFinger(OLD)).toBe(null);
+  const { config } = loadText('system: chord\nduration: 1s\nconfig: { idBits: 6 }').plan;
+  const blank = blankState({ me: { id: 10, address: 0 }, bootstraps: [] });
+  const { fingers } = config.rules.dropHead(withSuccessors(blank, [successor, successor], config), {
+    config,
+    note() {},
+  });
+  expect(fingers[0]).toBe(successor);
 });
 
 test.each(['upload', 'download'])('%s refuses a key beyond the ring', (operation) => {
@@ -50,7 +45,6 @@ config: { idBits: 8, ids: [ 10, 70, 130, 200 ] }
 script: { at: 5s, ${operation}: { node: '10', file: a.txt, key: ${key} } }`;
   expect(() => run(scenario(256))).toThrow(`${operation}: key 256 does not fit, idBits allows 0 to 255`);
   expect(run(scenario(255)).history).toHaveLength(1);
-  expect(run(OLD + scenario(256)).history).toHaveLength(1);
 });
 
 const SIX = 'config: { idBits: 8, ids: [ 10, 50, 90, 130, 170, 210 ], replicas: 1, successors: 4 }';
@@ -102,30 +96,24 @@ test.each([
     `variant: described, config: { idBits: 6, ids: [ 5, 15, 21, 42, 46, 50, 55, 63 ] },
      script: [ { at: 5s, leave: '42' }, { at: 5.7s, lookup: { node: '5', key: 58 } } ]`,
   ],
-])('%s: "%s" holds in the end, unlike in version 0.5.0', (_, property, scenario) => {
-  const holds = (version: string) =>
-    run(`{ ${version} system: chord, duration: 1m, ${scenario}, expect: { ${property}: stable by 1m } }`).watches[0]
-      .holds;
-  expect(holds('')).toBe(true);
-  expect(holds('version: 0.5.0,')).toBe(false);
+])('%s: "%s" holds in the end', (_, property, scenario) => {
+  const holds = run(`{ system: chord, duration: 1m, ${scenario}, expect: { ${property}: stable by 1m } }`).watches[0]
+    .holds;
+  expect(holds).toBe(true);
 });
 
-test('a file that is uploaded past a dead successor survives its owner, unlike in version 0.10.0', () => {
-  const isKept = (version: string) =>
-    run(`{ ${version} system: chord, duration: 20s, config: { idBits: 8, ids: [20, 60, 100, 140, 180, 220] },
+test('a file that is uploaded past a dead successor survives its owner', () => {
+  const isKept = run(`{ system: chord, duration: 20s, config: { idBits: 8, ids: [20, 60, 100, 140, 180, 220] },
       script: [ { at: 10s, crash: '140' }, { at: 10.1s, upload: { node: '20', file: a, key: 90 } }, { at: 11s, crash: '100' } ],
       expect: { ${KEPT}: stable by 20s } }`).watches[0].holds;
-  expect(isKept('')).toBe(true);
-  expect(isKept('version: 0.10.0,')).toBe(false);
+  expect(isKept).toBe(true);
 });
 
 test('a download returns the second upload of a name', () => {
-  const downloadedBytes = (version: string) =>
-    run(`{ ${version} system: chord, duration: 30s, ${SIX}, script: [ ${UPLOAD},
+  const downloadedBytes = run(`{ system: chord, duration: 30s, ${SIX}, script: [ ${UPLOAD},
       { at: 10s, upload: { node: '10', file: a, key: 40, size: 5MB } },
       { at: 20s, download: { node: '210', file: a, key: 40 } } ] }`).history[2].outcome.file.bytes;
-  expect(downloadedBytes('')).toBe(5e6);
-  expect(downloadedBytes('version: 0.5.0,')).toBe(1e6);
+  expect(downloadedBytes).toBe(5e6);
 });
 
 test('repair on slow links sends less than the 120 MB that the ring holds', () => {
@@ -162,15 +150,12 @@ test.each([
     `seed: 208, config: { idBits: 6, ids: [ 4, 63, 55, 13 ], successors: 4, rpcTimeout: 2s }, network: { latency: 52ms },
      script: [ { at: 10158ms, crashHost: '63' }, { at: 10181ms, crash: '55' }, { at: 10181ms, join: { name: 55, via: 4 } } ]`,
   ],
-])('%s: all live peers form an ideal ring, unlike in version 0.7.0', (_, scenario) => {
-  const isIdeal = (version: string) => {
-    const { plan, world, judged } = run(`{ ${version} system: chord, duration: 150s, ${scenario} }`);
-    const processes = Array.from({ length: world.size }, (_, address) => world.process(address));
-    const haveJoined = processes.every(({ state }) => state.phase === 'member');
-    return haveJoined && plan.system.properties['ideal pointers'].check(world, judged) === null;
-  };
-  expect(isIdeal('')).toBe(true);
-  expect(isIdeal('version: 0.7.0,')).toBe(false);
+])('%s: all live peers form an ideal ring', (_, scenario) => {
+  const { plan, world, judged } = run(`{ system: chord, duration: 150s, ${scenario} }`);
+  const processes = Array.from({ length: world.size }, (_, address) => world.process(address));
+  const haveJoined = processes.every(({ state }) => state.phase === 'member');
+  expect(haveJoined).toBe(true);
+  expect(plan.system.properties['ideal pointers'].check(world, judged)).toBe(null);
 });
 
 test("repair ends at padding that has the peer's own identifier", () => {
@@ -185,15 +170,11 @@ test("repair ends at padding that has the peer's own identifier", () => {
   const store = [9, 21].map((key) => ({ key, name: `f${key}`, bytes: 1 }));
   const state = { ...blankState({ me, bootstraps: [] }), predecessor: owner, successors: [owner, padding], store };
   const found = { key: 9, owner, predecessor: me, candidates: state.successors };
-  const countLookups = (uncorrected: string[]) =>
-    onOwnerFound(state, found, { config: { ...config, uncorrected }, request() {} }).ended.length;
-  expect(countLookups([])).toBe(0);
-  expect(countLookups(['repairEndsAtPadding'])).toBe(1);
+  expect(onOwnerFound(state, found, { config, request() {} }).ended).toHaveLength(0);
 });
 
 test.each(['key: 3', 'file: a'])('a download with only `%s` fetches the file that was uploaded with both', (given) => {
-  const fetched = (version: string) =>
-    run(`${version}
+  const fetched = run(`
 system: chord
 duration: 5s
 config: { idBits: 8, ids: [ 0, 30, 65, 110 ] }
@@ -201,28 +182,25 @@ script:
   - { at: 1s, upload: { node: 0, file: a, key: 3 } }
   - { at: 2s, upload: { node: all } }
   - { at: 3s, download: { node: all, ${given} } }`)
-      .history.slice(-4)
-      .map(({ outcome }) => outcome.file?.name);
-  expect(fetched('')).toEqual(['a', 'a', 'a', 'a']);
-  expect(fetched('version: 0.11.0')).not.toEqual(['a', 'a', 'a', 'a']);
+    .history.slice(-4)
+    .map(({ outcome }) => outcome.file?.name);
+  expect(fetched).toEqual(['a', 'a', 'a', 'a']);
 });
 
 test.each([
   ['hand over their files', ''],
   ['are paused', '{ at: 500ms, pause: { nodes: all, for: 600ms } },'],
 ])('the failure guard keeps successors + 1 peers while the leavers %s', (_, before) => {
-  const countLive = (version: string) =>
-    listLive(
-      run(`${version}
+  const live = listLive(
+    run(`
 system: chord
 variant: correct
 nodes: 8
 duration: 10s
 config: { successors: 2, files: { perPeer: 2 } }
 faults: [${before} { at: 1s, leave: { nodes: any 6, guard: true } }]`),
-    ).length;
-  expect(countLive('')).toSatisfy((live) => live >= 3 && live < 8);
-  expect(countLive('version: 0.11.0')).toBe(2);
+  ).length;
+  expect(live).toSatisfy((count) => count >= 3 && count < 8);
 });
 
 test.each([
@@ -231,14 +209,11 @@ test.each([
   ['name: zoe.0', 'name: zoe.1', 1],
   ['count: 1', 'count: 1', 1],
 ])('with virtual nodes, the newcomers with `%s` and `%s` have %i hosts', (first, second, count) => {
-  const countNewHosts = (version: string) => {
-    const simulation = run(`${version}
+  const simulation = run(`
 system: chord
 nodes: 1
 duration: 3s
 config: { virtualNodes: 4 }
 script: [{ at: 1s, join: { ${first} } }, { at: 2s, join: { ${second} } }]`);
-    return new Set(listLive(simulation).map(({ host }) => host)).size - 1;
-  };
-  expect([countNewHosts(''), countNewHosts('version: 0.11.0')]).toEqual([count, 1]);
+  expect(new Set(listLive(simulation).map(({ host }) => host)).size - 1).toBe(count);
 });
