@@ -12,7 +12,7 @@ duration: 4s
 script: { at: 2s, greet: { node: greeter-0, target: 1 } }
 expect: [{ all are up: always }]
 `,
-  class: `version 0.11.0\n${CLASS}q\n`,
+  class: `${CLASS}q\n`,
 };
 
 /** The command line that presses the keys of a file, and records the lecture. */

@@ -19,8 +19,7 @@ let taught: Awaited<ReturnType<typeof run>>;
 beforeAll(async () => {
   writeFiles(folder, {
     ...CLASS_FILES,
-    back: `version 0.11.0\n${crash('greeter-2')}t\nq\n`,
-    old: `version 0.10.0\n${crash('greeter-2')}t\nq\n`,
+    back: `${crash('greeter-2')}t\nq\n`,
   });
   taught = await teach('class', 'class');
 });
@@ -37,12 +36,6 @@ describe('the report after q', () => {
     const { out } = await teach('back', 'back');
     expect(out).toContain('does not include:\n  branch 1 (crash greeter-2)');
     expect(out).toContain('part 1: crash greeter-2');
-  });
-
-  test('of an old key script stays as it was, and a warning names what the recording lacks', async () => {
-    const { out, err } = await teach('old', 'old');
-    expect(out).not.toContain('greeter-2');
-    expect(err).toBe('Not recorded: branch 1 (crash greeter-2)\n');
   });
 });
 

@@ -19,6 +19,7 @@ const targets: Readonly<Record<string, string>> = {
   'sim/linearizability/model.ts': plain,
   'sim/report/report.ts': plain,
   'sim/recording/replay.ts': plain,
+  'sim/migrations/releases.ts': plain,
   'sim/tools/hunt/hunt.ts': plain,
   'sim/j2.ts': "import type {} from './j1.ts';\n",
   'protocols/registry.ts': plain,
@@ -48,6 +49,8 @@ const targets: Readonly<Record<string, string>> = {
 
 /** A file, what it says, and the rules that must refuse it. */
 const refused: readonly (readonly [path: string, code: string, ...rules: string[]])[] = [
+  ['sim/engine/by-release.ts', "import '../migrations/releases.ts';", 'only-readers-know-releases'],
+  ['player/by-release.ts', "import '../sim/migrations/releases.ts';", 'only-readers-know-releases'],
   ['protocols/chord/a1.ts', "import '../../sim/engine.ts'", 'protocols-use-the-front-door'],
   ['protocols/chord/a2.ts', "import type { x } from '../../sim/engine.ts'", 'protocols-use-the-front-door'],
   ['protocols/common/a3.ts', "import '../../sim/engine.ts'", 'protocols-use-the-front-door'],

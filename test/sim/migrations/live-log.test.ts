@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findByOldTag, OldTimers } from '../../../sim/engine/legacy-log.ts';
+import { findRequest } from '../../../sim/migrations/live-log.ts';
 
 test.each([
   ['equal', { a: 2 }, [{ a: 1 }, { a: 2 }, { a: 2 }]],
@@ -19,18 +19,16 @@ test.each([
       { kind: 'k', id: 7 },
     ],
   ],
-])('an old tag finds its request if the tags are %s', (_, logged, tags) => {
-  const pending = tags.map((tag) => ({ tag }));
-  expect(findByOldTag(pending, logged)).toBe(pending[1]);
+])('a logged tag finds its request if the tags are %s', (_, logged, tags) => {
+  const pending = tags.map((tag) => ({ to: 1, tag }));
+  expect(findRequest(pending, { to: 1, tag: logged })).toBe(1);
 });
 
-test.each([
-  [{ kind: 'retry', attempt: 2 }, false],
-  [{ kind: 'retry', tries: 1 }, true],
-  [{ kind: 'retry' }, true],
-  [{ kind: 'unfired' }, false],
-  [{ kind: 'unfired', id: 1 }, true],
-])('the timer %j excuses another hash: %s', (value, isExcused) => {
-  const timers = new OldTimers([{ kind: 'input', input: { kind: 'timer', timer: { kind: 'retry', attempt: 1 } } }]);
-  expect(timers.mayBeReshaped([{ kind: 'setTimer', value }])).toBe(isExcused);
+test('the index counts the requests to all peers, but only one to the peer that responded fits', () => {
+  const pending = [
+    { to: 2, tag: 'same' },
+    { to: 1, tag: 'other' },
+  ];
+  expect(findRequest(pending, { to: 1, tag: 'same' })).toBe(1);
+  expect(findRequest(pending, { to: 3, tag: 'same' })).toBeUndefined();
 });

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
-import { systems } from '../../../protocols/registry.ts';
-import { isEarlier, pinVersion } from '../../../sim/migrations/releases.ts';
-import { loadScenario } from '../../../sim/scenario/load.ts';
+import packageJson from '../../../package.json' with { type: 'json' };
+import { isEarlier } from '../../../sim/migrations/releases.ts';
 
 test.each([
   ['0.3.9', '0.4.0', true],
@@ -23,24 +22,6 @@ test('a version is earlier by its first number, whatever follows', () => {
   expect([isEarlier('0.9.9', '1.0.0'), isEarlier('2.0.0', '1.9.9')]).toEqual([true, false]);
 });
 
-test.each(['0.1', '0.8', '0.10'])(
-  '`version: %s`, which YAML reads as a number, selects the release with the patch number 0',
-  (short) => {
-    const listUncorrected = (line: string, ...overrides: string[]) =>
-      loadScenario(`system: chord\nnodes: 2\nduration: 1s\n${line}`, { file: 'a.yaml', systems, overrides }).plan
-        .uncorrected;
-    const expected = listUncorrected(`version: ${short}.0`);
-    expect(listUncorrected(`version: ${short}`)).toEqual(expected);
-    expect(listUncorrected('', `version=${short}`)).toEqual(expected);
-    expect(listUncorrected('version: 0.5')).not.toEqual(expected);
-  },
-);
-
-test.each([
-  ['', '0.13.0'],
-  ['0.12.0', '0.12.0'],
-  ['0.14.0', '0.13.0'],
-])('a run that 0.13.0 stored with `--set version=%s` replays as version %s', (given, version) => {
-  const run = { engine: '0.13.0', scenario: { text: 'version: 0.5.0' }, overrides: [`version=${given}`] };
-  expect(pinVersion(run).overrides.at(-1)).toBe(`version=${version}`);
+test('without a second release, it compares with this one', () => {
+  expect([isEarlier('0.20.0'), isEarlier(packageJson.version), isEarlier('999.0.0')]).toEqual([true, false, false]);
 });

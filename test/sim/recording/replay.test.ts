@@ -142,13 +142,9 @@ describe('a replay', () => {
     });
   });
 
-  test('of an earlier version names what was corrected since', () => {
-    const corrections = ['0.5.0', '0.6.0'].map((since) => ({ since, what: `the mistake of ${since}` }));
-    const plan = { ...PLAN, system: { ...PLAN.system, corrections } };
-    expect(told({ engine: '0.5.0', ended: { ...ended, event: 11 } }, plan, '0.7.0').slice(-2)).toEqual([
-      '  recorded by version 0.5.0, this is 0.7.0',
-      '  corrected in 0.6.0: the mistake of 0.6.0',
-    ]);
+  test('of another version names both', () => {
+    const lines = told({ engine: '0.7.0', ended: { ...ended, event: 11 } }, PLAN, '0.5.0');
+    expect(lines.at(-1)).toBe('  recorded by version 0.7.0, this is 0.5.0');
   });
 });
 

@@ -1,0 +1,61 @@
+import { expect, test } from 'vitest';
+import packageJson from '../../../package.json' with { type: 'json' };
+import { migrateRecording, withoutFormerKeys } from '../../../sim/migrations/recording.ts';
+
+const recordingOf = (engine: string, text: string, more = {}) => ({
+  engine,
+  scenario: { file: 'a.yaml', text },
+  overrides: [],
+  moments: [],
+  ...more,
+});
+
+const HARDENED = 'system: superpeer\nvariant: hardened';
+
+test.each([
+  [
+    '0.1.0',
+    'system: supernode\nnodes: 1\nconfig: { files: { ana: [a.txt] } }',
+    [],
+    ['config.files=', 'nodes=', 'participants={"ana":{"files":["a.txt"]}}'],
+  ],
+  ['0.6.0', HARDENED, ['nodes=3'], ['traits.spreadsTransfers=false', 'nodes=3']],
+  ['0.6.0', HARDENED, ['variant=described'], ['variant=described']],
+  ['0.8.0', HARDENED, [], []],
+  ['0.20.0', 'system: gossip', ['version=0.13.0', 'nodes=3'], ['nodes=3']],
+  ['0.20.0', 'system: news', ['config.commissions=1'], ['config.services=1']],
+  ['0.20.0', 'system: shop', ['config.commissions=1'], ['config.commissions=1']],
+])(
+  'a recording of %s with %j and the overrides %j gets %j, also the second time',
+  (engine, text, overrides, wanted) => {
+    const once = migrateRecording(recordingOf(engine, text, { overrides }));
+    expect(once.overrides).toEqual(wanted);
+    expect(migrateRecording(once)).toEqual(once);
+  },
+);
+
+test.each(['0.20.0', ''])('the entries of release %j get today’s panels and joins, in each branch', (engine) => {
+  const branch = (panel: string, key: string) => ({
+    moments: [
+      { kind: 'bookmark', panel },
+      { kind: 'injection', action: { kind: 'join', arguments: { [key]: 'a' } } },
+    ],
+  });
+  const whole = (each: object) =>
+    recordingOf(engine, 'system: news', {
+      ...each,
+      lecture: { earlier: [each], later: [each] },
+      sheet: { branch: each },
+    });
+  expect(migrateRecording(whole(branch('answers', 'commission')))).toEqual(whole(branch('requests', 'service')));
+});
+
+test('a recording of this release stays as it is', () => {
+  const recording = recordingOf(packageJson.version, HARDENED, { overrides: ['version=0.6.0'] });
+  expect(migrateRecording(recording)).toBe(recording);
+});
+
+test('a lesson loses only the key `replaces`', () => {
+  const content = { seed: 1, lesson: { title: 'A', replaces: 'b' } };
+  expect(withoutFormerKeys(content)).toEqual({ seed: 1, lesson: { title: 'A' } });
+});
