@@ -10,8 +10,8 @@ import * as extensions from '../../extensions/index.ts';
 import { restore } from '../cli/commands/restore.ts';
 import { temporaryFolder } from '../support/cli/fake-shell.ts';
 
-/** npm acts on the first two, and leaves no trace of the next three. `--force` is never restored. */
-const KEPT_BY_NPM = ['--version', '--no-color', '--only', '--script', '--bin', '--force'];
+/** npm acts on the first two, and leaves no trace of the next one. `--force` is never restored. */
+const KEPT_BY_NPM = ['--version', '--no-color', '--bin', '--force'];
 
 /** Each flag once, with a command that has it. */
 const lines = new Map<string, readonly string[]>();

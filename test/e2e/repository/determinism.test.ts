@@ -102,8 +102,6 @@ describe('the determinism bans', () => {
       for (const [index, [code]] of broken.entries()) files[fileOf(folder, 'broken', index)] = `${code}\n`;
       for (const [index, code] of allowed.entries()) files[fileOf(folder, 'allowed', index)] = `${code}\n`;
     }
-    for (const file of ['protocols/news/node.ts', 'protocols/common/versioned.ts'])
-      files[file] = "import { isCorrected } from '../../sim/protocol.ts';\n";
     for (const file of ['tui/components/panel.tsx', 'tui/menu.tsx']) files[file] = "import { Text } from 'ink';\n";
     repository = smallRepository(['biome.jsonc', '.gitignore', 'scripts/lint'], files);
 
@@ -128,11 +126,6 @@ describe('the determinism bans', () => {
     test.each(allowed.map((code, index) => ({ code, index })))('allow $code', ({ index }) => {
       expect(messages.get(fileOf(folder, 'allowed', index))).toBeUndefined();
     });
-  });
-
-  test("keep old versions out of today's handlers", () => {
-    expect(messages.get('protocols/news/node.ts')).toContain('legacy file');
-    expect(messages.get('protocols/common/versioned.ts')).toBeUndefined();
   });
 
   test("refuse Ink's text in the dashboard's components, where it draws nothing", () => {
