@@ -32,7 +32,10 @@ export type Keys = Readonly<Record<SectionName, readonly string[]>>;
 export function keysOf(texts: Texts, catalogues: Iterable<TranslationFile>, sources: readonly string[]): Keys {
   const isSaid = (form: string) => {
     const stems = (form.replace(PLACEHOLDER, ' ').match(/[a-z]+/gi) ?? []).map((word) => word.replace(/(?<=..)s$/, ''));
-    return sources.some((source) => stems.every((stem) => source.includes(stem)));
+    // A phrase gets its capital letter where it begins a sentence.
+    const isIn = (source: string) =>
+      stems.every((stem, index) => source.includes(stem) || (index === 0 && source.includes(stem.toLowerCase())));
+    return sources.some(isIn);
   };
   const known = new Set([...catalogues].flatMap(({ run }) => Object.keys(run)));
   return { ...texts, run: [...known].filter((key) => splitPluralForms(key).some(isSaid)) };
