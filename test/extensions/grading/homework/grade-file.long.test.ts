@@ -7,6 +7,7 @@ import { systems as shipped } from '../../../../protocols/registry.ts';
 import type { Recording } from '../../../../sim/recording/recording.ts';
 import { recordingText } from '../../../../sim/recording/write.ts';
 import { CRASH, claim, LESSON_DRAFTS, PLAY, SCENARIO } from '../../../support/cli/small-course.ts';
+import { HOMEWORK, solveByHand } from '../../../support/sim/chord-homework.ts';
 import { plainDraft, recordDraft, submissionText, toBytes, withScenario } from '../../../support/sim/drafts.ts';
 import { systems } from '../../../support/systems/greeters.ts';
 import { workText } from '../../support/homework.ts';
@@ -145,8 +146,12 @@ describe('a challenge', () => {
 });
 
 describe.each([
-  ['this release', packageJson.version, { diverged: 'differs', unsolved: 'missed', unrepeated: 'reached' }],
-  ['an earlier release', '0.19.0', { diverged: 'earlier', unsolved: 'unconfirmed', unrepeated: 'unconfirmed' }],
+  ['this release', packageJson.version, { diverged: 'differs', unsolved: 'missed', unrepeated: 'reached', doubts: 0 }],
+  [
+    'an earlier release',
+    '0.19.0',
+    { diverged: 'earlier', unsolved: 'unconfirmed', unrepeated: 'unconfirmed', doubts: 1 },
+  ],
 ])('in the work of %s', (_, engine, expected) => {
   const grade = graderFor([lesson, scenarioOf(PLAY)]);
   const withOtherRun = (run: Recording) => ({ ...run, engine, ended: { ...run.ended, fingerprint: 'a'.repeat(16) } });
@@ -172,6 +177,14 @@ describe.each([
 
   test(`a challenge that fails today is ${expected.unsolved}`, async () => {
     expect(await gradeChallenge(play('5ms'))).toMatchObject({ goal: { result: expected.unsolved }, check: 'ok' });
+  });
+
+  test(`a wrong typed answer gets ${expected.doubts} remarks that it is unconfirmed`, async () => {
+    const homework = { ...HOMEWORK, engine };
+    const answers = { ...solveByHand('s1'), 1: solveByHand('s2')[1] };
+    const row = await graderFor([homework])(workText(homework, 'Ana', { seed: 's1', answers }));
+    const remarks = Array(expected.doubts).fill(expect.stringContaining('question 2 is unconfirmed'));
+    expect(row).toMatchObject({ answers: [{}, { grade: 'wrong' }, {}], check: 'ok', remarks });
   });
 
   test('a change by hand is caught', async () => {
