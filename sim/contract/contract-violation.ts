@@ -17,7 +17,6 @@ export const CONTRACT_RULES = {
   'valid results': 'each function that decides a run returns what the contract expects of it',
   'valid members': 'a new process has a role of the system and a unique name',
   'declared verdicts': "every verdict that the judge gives is among the system's verdicts",
-  'declared gauges': "every gauge is among the system's metrics",
   'time advances': 'no endless sequence of events happens at one virtual time (a livelock)',
   'same states': 'the logged inputs of a live network give the effects that its processes had',
   'bounded history': 'the inputs and outputs of hosted code fit in memory',
@@ -78,21 +77,6 @@ export class ContractViolationError extends Error {
   get text(): string {
     return formatContractViolation({ message: this.message, stack: this.systemStack });
   }
-}
-
-/**
- * Checks that the system declares a verdict or gauge that it returned.
- * @param locate finds the function that returned it.
- */
-export function checkDeclared(
-  what: 'verdict' | 'gauge',
-  name: string,
-  known: Readonly<Record<string, unknown>>,
-  locate: () => readonly string[] = () => [],
-): void {
-  if (known[name] !== undefined) return;
-  const message = `there is a ${what} "${name}", but the system declares only: ${Object.keys(known).join(', ')}`;
-  throw new ContractViolationError(`declared ${what}s`, message).at(locate());
 }
 
 export function errorText(thrown: unknown): string {

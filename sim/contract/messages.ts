@@ -1,7 +1,7 @@
 import { formatPrintableBytes, toJson } from '../base/flow-style.ts';
 import type { DatagramInput, RequestInput } from './input.ts';
 import type { Context } from './machine.ts';
-import { DEFAULT_BYTES, isSize, readSize } from './message-size.ts';
+import { DEFAULT_BYTES, isSize } from './message-size.ts';
 import type { Address, Kinded, ProtocolTypes } from './protocol-types.ts';
 import { isSocketPacket, SOCKET_PACKETS } from './sockets.ts';
 
@@ -61,7 +61,9 @@ export function byMessage<S, I extends { readonly message: Kinded }, C>(
 
 /** The size of a message in bytes, from the table or by default. */
 export function bytesOf<M extends Kinded>(table: MessageTable<M> | undefined, message: M): number {
-  const bytes = readSize(kindOf(table, message), message);
+  const size = kindOf(table, message)?.bytes ?? DEFAULT_BYTES;
+  const bytes = typeof size === 'function' ? size(message) : size;
+  // A user's code may give a negative size, or no number at all.
   return isSize(bytes) ? bytes : DEFAULT_BYTES;
 }
 

@@ -163,6 +163,5 @@ export function isFiring(fact: Fact): fact is FactOf<'fault'> & { readonly armed
  */
 export function actorOf(fact: Fact): Address | null {
   if (fact.what === 'input') return fact.process;
-  // Earlier versions, which `diff` also runs, have no `says`.
-  return fact.what === 'event' && (fact.event.says || fact.event.kind === 'start') ? fact.event.process : null;
+  return fact.what === 'event' && fact.event.says ? fact.event.process : null;
 }

@@ -130,7 +130,7 @@ export const orElse =
     return result === INVALID ? standard : result;
   };
 
-/** Only reports a mismatch: earlier versions ran with such a value, and the run must stay the same. */
+/** Only reports a mismatch. The run goes on with the value as it is. */
 export const tolerated =
   (read: Reader): Reader =>
   (value, reading) => {

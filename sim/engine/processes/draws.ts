@@ -138,7 +138,7 @@ function without(addresses: readonly Address[], excluded: ReadonlySet<Address>):
 }
 
 /** Draws `count` items with equal probability, without a copy of the list. */
-export function sample<T>(items: readonly T[], count: number, random: Random): T[] {
+function sample<T>(items: readonly T[], count: number, random: Random): T[] {
   // The shuffle of Fisher and Yates, stopped early. `moved` holds the items that changed places.
   const moved = new Map<number, T>();
   const dealt: T[] = [];

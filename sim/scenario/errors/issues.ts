@@ -7,7 +7,7 @@ import { type Path, pathText, rawValueAt, type Tree, treeAt } from '../syntax/tr
 import { parseExpectation } from './expectation.ts';
 import { fieldsAt, type Schema } from './fields.ts';
 import { describeValue, didYouMean, type Problems } from './problem.ts';
-import { replacementHint } from './renamed.ts';
+import { studyHint } from './study-keys.ts';
 
 export type Issue = z.core.$ZodIssue;
 
@@ -46,7 +46,7 @@ export function addIssue(issue: Issue, schema: Schema, root: Tree, problems: Pro
     const known = [...new Set(fieldsAt(schema, root, path.slice(0, -1)).map(([name]) => name))];
     // The key belongs to another option of a union.
     if (known.includes(key)) problems.key(path, null, `"${key}" cannot be combined with the other keys here`);
-    else problems.name(path, 'key', key, known, replacementHint(path, root));
+    else problems.name(path, 'key', key, known, studyHint(path, root));
     return;
   }
   if (issue.code === 'custom' && parseExpectation(issue.message) === null) {

@@ -5,7 +5,7 @@ import type { System } from '../../contract/system.ts';
 import { descriptionOf, fieldsAt, type Schema, schemasAt } from '../errors/fields.ts';
 import { addIssue, type Issue, isUnknownKey } from '../errors/issues.ts';
 import { didYouMean, type Problem, Problems } from '../errors/problem.ts';
-import { replacementHint } from '../errors/renamed.ts';
+import { studyHint } from '../errors/study-keys.ts';
 import { keySourceOf, pathText, sourceOf, type Tree, treeAt, type ValueSource, writtenPath } from '../syntax/tree.ts';
 import { entryPath } from './edits.ts';
 import { findIssues } from './find-issues.ts';
@@ -45,7 +45,7 @@ export function addDiagnoses(
     const { issue, root, correction } = diagnosis;
     const problem = describeIssue(diagnosis, schema, system, problems.file);
     const usual = isUnknownKey(issue)
-      ? (replacementHint(issue.path, root) ?? spellingHint(diagnosis, schema))
+      ? (studyHint(issue.path, root) ?? spellingHint(diagnosis, schema) ?? participantHint(diagnosis, system))
       : (requirementHint(issue.path, root, schema, system) ?? problem.hint);
     const hint = formatHint(diagnosis, masked, schema) ?? usual;
     const notes =
@@ -65,6 +65,14 @@ function spellingHint({ issue: { path }, root }: Diagnosis, schema: Schema): str
     key,
     known.filter((name) => treeAt(root, path.with(-1, name)) && similarity(key, name, '').score === MISSPELT),
   );
+}
+
+/** For a key of the participants, written as a setting of the whole system. */
+function participantHint({ issue: { path } }: Diagnosis, { membership }: System): string | null {
+  const key = String(path[1]);
+  const isOfParticipant = Object.values(membership.participants ?? {}).some(({ shape }) => Object.hasOwn(shape, key));
+  if (path.length !== 2 || path[0] !== 'config' || !isOfParticipant) return null;
+  return `each participant has its own "${key}": write participants: { ana: { ${key}: ${GAP} } }`;
 }
 
 function isRenamed(issue: Issue, { path }: Candidate): boolean {

@@ -8,7 +8,7 @@ import { expectation } from '../errors/expectation.ts';
 import { accepts, descriptionOf, fieldsOf, type Schema, schemasAt } from '../errors/fields.ts';
 import { addIssue, type Issue, isUnknownKey, withoutConsequences } from '../errors/issues.ts';
 import { Problems } from '../errors/problem.ts';
-import { replacementHint } from '../errors/renamed.ts';
+import { studyHint } from '../errors/study-keys.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
 import { parseLeniently } from '../syntax/spelling.ts';
 import { pathText, startsWith, type Tree, toRawValue, treeAt, writtenPath } from '../syntax/tree.ts';
@@ -135,7 +135,7 @@ const MARGIN = 0.09;
 const MAX_CHOICES = 5;
 
 function findCandidates(issue: Issue, schema: Schema, root: Tree): readonly Candidate[] {
-  if (replacementHint(issue.path, root) !== null) return [];
+  if (studyHint(issue.path, root) !== null) return [];
   const all = isUnknownKey(issue) ? findKeys(schema, root, issue.path) : findKeysForValue(issue, schema, root);
   const best = all.filter(({ rank }) => rank > all[0].rank - MARGIN);
   if (best.length === 1 && !best[0].isComplete) return all.slice(0, MAX_CHOICES);
@@ -176,7 +176,7 @@ function dissolve(issue: Issue, schema: Schema, root: Tree): Diagnosis['correcti
   const flat =
     isUnknownKey(issue) || (issue.code === 'invalid_type' && issue.expected !== 'array') ? flatten(root, path) : null;
   const keys = listKeys(treeAt(root, path));
-  if (flat === null || keys.length > MAX_KEYS || replacementHint(path, root) !== null) return null;
+  if (flat === null || keys.length > MAX_KEYS || studyHint(path, root) !== null) return null;
   const hasPlace = (key: string) =>
     findKeys(schema, flat, [...path.slice(0, -1), key]).some(({ score }) => score >= CLOSE);
   return keys.some(([key]) => hasPlace(key)) ? { root: flat, values: keys.map(([, value]) => value) } : null;

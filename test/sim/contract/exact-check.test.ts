@@ -15,7 +15,6 @@ test.each([
   ['1m', 'passed'],
 ])('convergence within %s, which is below its time limit, has %s like "all up to date"', (time, result) => {
   expect([resultOf(within(time)), resultOf(within(time, 'all up to date'))]).toEqual([result, result]);
-  expect(resultOf({ ...within(time), version: '0.11.0' })).toBe('undecided');
 });
 
 test('`why` finds the fault that makes convergence miss a short deadline', async () => {
@@ -28,7 +27,6 @@ test.each(['all up to date', 'convergence'])('a peer that stops scanning its fol
   const lazy = modify(gossip, { name: 'lazy', builtInTimers: { peer: { look } } });
   const scenario = { ...within('4m', property), config: { expiry: 'never' } };
   expect(simulate(lazy, scenario).finish().failures).toEqual([expect.stringContaining('n1 has not published')]);
-  expect(resultOf({ ...scenario, version: '0.11.0' }, lazy)).toBe('passed');
 });
 
 test.each([

@@ -134,11 +134,6 @@ describe('another part of a system', () => {
       { system: { judge: { verdict: () => ({ verdict: 'odd' }) } }, actions: [does(1, 0)] },
     ],
     [
-      'declared gauges',
-      'there is a gauge "odd", but the system declares only: lines',
-      { system: { gauges: () => ({ odd: 1 }) }, uncorrected: ['faultyHooksWarn'] },
-    ],
-    [
       'no exception',
       'selectors.odd threw: lost',
       { system: { selectors: { odd: thrower('lost') } }, actions: [at(1, 'crash', 'odd')] },
@@ -278,7 +273,6 @@ test.each<[string, Parts, PlanParts]>([
   ['judge.init threw: lost', { judge: { ...judge, init: lost } }, {}],
   ['judge.observe threw: lost', { judge: { ...judge, observe: lost } }, { actions: [join] }],
   ['judge.verdict threw: lost', { judge: { ...judge, verdict: lost } }, { actions: [doing(S, 0, [], 'done')] }],
-  ['gauges threw: lost', { gauges: lost }, { uncorrected: ['faultyHooksWarn'] }],
   ['operations.do.make threw: lost', { operations: { do: { ...operations.do, make: lost } } }, { actions: [act] }],
   [
     'operations.do.make threw: lost',

@@ -16,20 +16,19 @@ test.each([
 });
 
 test.each([
-  ['laptops', 3, 0],
-  ['bag', 3, 0],
-  ['5-6', 2, 0],
-  [['laptops-1', 'all'], 1, 1],
-  [['servers', 'all'], 0, 0],
-  ['peer', 0, 0],
-  ['any 2', 0, 0],
-])('after three laptops have left, `restart: %s` brings back %i, and in 0.13.0 %i', (restart, today, before) => {
+  ['laptops', 3],
+  ['bag', 3],
+  ['5-6', 2],
+  [['laptops-1', 'all'], 1],
+  [['servers', 'all'], 0],
+  ['peer', 0],
+  ['any 2', 0],
+])('after three laptops have left, `restart: %s` brings back %i', (restart, returned) => {
   const participants = { servers: { count: 5 }, laptops: { count: 3, host: 'bag' } };
   const faults = [
     { at: '1s', leave: 'laptops' },
     { at: '15s', restart },
   ];
-  const countReturned = (more: object) =>
-    simulate(chord, { participants, faults, duration: '16s', ...more }).finish().simulation.faults[1].changed;
-  expect([countReturned({}), countReturned({ version: '0.13.0' })]).toEqual([today, before]);
+  const { simulation } = simulate(chord, { participants, faults, duration: '16s' }).finish();
+  expect(simulation.faults[1].changed).toBe(returned);
 });

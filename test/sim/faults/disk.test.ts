@@ -94,18 +94,12 @@ describe('a slow disk', () => {
     expect(ends(done.finish())).toEqual(['aborted 3500000', 'completed 4800000']);
   });
 
-  test.each([
-    ['does not say', '0.5.0', 0],
-    ['with version 0.4.0 says', '0.4.0', 1],
-  ])('%s after a crash that the process has saved', (_, version, events) => {
+  test('does not say after a crash that the process has saved', () => {
     const script = [{ at: '2s', disk: { nodes: 'all', ...slow } }, put('3s', 2), reboot('3.5s')];
-    const { plan } = simulate(
-      store,
-      JSON.stringify({ system: 'store', duration: '9s', version, nodes: 1, script }),
-    ).simulation;
+    const { plan } = simulate(store, JSON.stringify({ system: 'store', duration: '9s', nodes: 1, script })).simulation;
     const kinds: string[] = [];
     new Simulation(plan, { observer: { event: ({ kind }) => kinds.push(kind) } }).run();
-    expect(kinds.filter((kind) => kind === 'saved')).toHaveLength(events);
+    expect(kinds).not.toContain('saved');
   });
 });
 

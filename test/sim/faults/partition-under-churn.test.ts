@@ -58,5 +58,4 @@ test.each([
 ])('under churn, nothing crosses %j', (fault, churn, within) => {
   const holds = (seed: number) => void expect(listLatencies(fault, { churn, seed })).toEqual(within);
   fc.assert(fc.property(fc.nat(), holds), { numRuns: 5 });
-  expect(listLatencies(fault, { churn, version: '0.8.0' })).toContain(9);
 });

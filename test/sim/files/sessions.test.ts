@@ -122,11 +122,8 @@ describe('one event on each line', () => {
   });
 });
 
-test.each([
-  ['time,node,online\n5,b,down', {}],
-  ['time,node,event\nn/a,a,crash\n5,b,leave', { uncorrected: ['firstEventsAreChecked'] }],
-])('%j has one event with %j', (text, options) => {
-  expect(read(text, options)).toBe('b 0 5');
+test('a trace may have only one event', () => {
+  expect(read('time,node,online\n5,b,down')).toBe('b 0 5');
 });
 
 describe('a table with a column of states', () => {
@@ -181,7 +178,6 @@ describe('a table with a column of states', () => {
     ['a doubtful column without gaps', table('failed', 'false', 'true'), {}],
     ['a clear column with gaps', withGap('state', 'online', 'offline'), {}],
     ['explicit `columns`', withGap('available', '1', '0'), { columns: { participant: 1, up: 2, down: 3 } }],
-    ['a doubtful column in version 0.11.0', withGap('failed', 'no', 'yes'), { uncorrected: ['tracesDoubtStates'] }],
   ])('has downtime with %s', (_, text, options) => {
     expect(read(text, options)).toMatch(/^a 0 60(, b)?$/);
   });
@@ -203,7 +199,6 @@ describe('a table with a column of states', () => {
     [table('state', 'up', 'up'), {}, 'a 0 70, b 0 90'],
     [table('available', '1', 'true'), {}, 'a 0 70, b 0 90'],
     [MONITOR, { states: false }, 'a 0 10 10 20 20 30'],
-    [MONITOR, { uncorrected: ['uptimesAreJoined'] }, 'a 0 10 10 20 20 30'],
     [MONITOR.replaceAll('up', 'ok'), {}, 'a 0 10 10 20 20 30'],
     ['a,0,10\na,10,20', {}, 'a 0 10 10 20'],
   ])('joins only adjacent periods of uptime: %j with %j', (text, options, changes) => {
@@ -213,9 +208,5 @@ describe('a table with a column of states', () => {
   test('gets a warning if its periods seem to include their ends', () => {
     expect(warn(`${MONITOR}\na,up,31,40`)).toEqual([expect.stringContaining('Gaps')]);
     expect(warn(`${MONITOR}\na,down,30,31\na,up,31,40`)).toEqual([]);
-  });
-
-  test('has only sessions under an earlier version', () => {
-    expect(read(table('state', 'up', 'down'), { uncorrected: ['tracesHaveStates'] })).toBe('a 0 60 60 70, b 0 90');
   });
 });

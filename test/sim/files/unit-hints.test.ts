@@ -30,12 +30,9 @@ test.each([
   expect([read.delaysUs[1], countWarnings(read)]).toEqual([us, warnings]);
 });
 
-test.each([
-  [{ unit: 'ms' }, 0],
-  [{ uncorrected: ['statedUnitsCount'] }, 1],
-])('%j keeps milliseconds, with %d warnings', (options, warnings) => {
-  const read = parseDelays(column('latency_us_mean'), options);
-  expect([read.delaysUs[1], countWarnings(read)]).toEqual([2e3, warnings]);
+test('`unit` overrides the unit in a name, without a warning', () => {
+  const read = parseDelays(column('latency_us_mean'), { unit: 'ms' });
+  expect([read.delaysUs[1], countWarnings(read)]).toEqual([2e3, 0]);
 });
 
 test.each([

@@ -161,8 +161,4 @@ describe('the property, with closed-loop clients', () => {
   test('shows the times of a stale read, also if it is first checked at the end', () => {
     expect(findViolation(15, { clients: 1 })).toMatch(/0us … 10ms .*\n +10ms … 20ms /);
   });
-
-  test('takes equal times as concurrent in version 0.13.0', () => {
-    expect(findViolation(15, { clients: 1 }, { version: '0.13.0' })).toBeNull();
-  });
 });

@@ -70,27 +70,17 @@ describe('the settings of a system', () => {
   });
 });
 
-describe('a scenario of an earlier version', () => {
-  test.each([
-    ['', { size: 5, pace: 5 }],
-    ['version: 0.4.0', { size: 5, pace: 5 }],
-    ['version: 0.3', { size: 5, pace: 2 }],
-    ['version: 0.2.9', { size: 1, pace: 2 }],
-    ['version: 0.2.9\nconfig: { size: 7 }', { size: 7, pace: 2 }],
-  ])('has the former settings, unless it has its own: %s', (lines, config) => {
-    expect(planOfLines(lines, 'configurable').config).toMatchObject(config);
-  });
+test.each([
+  ['', undefined],
+  ['network: { transfers: shared }', undefined],
+  ['network: { transfers: queued }', 'queued'],
+])('transfers are queued only on request: %j', (lines, transfers) => {
+  expect(planOfLines(lines).network.transfers).toBe(transfers);
+});
 
-  test.each([
-    ['version: 0.4.0', undefined, false],
-    ['version: 0.3.0', 'queued', true],
-    ['version: 0.3.0\nnetwork: { transfers: shared }', undefined, true],
-    ['network: { transfers: queued }', 'queued', false],
-  ])('has the former transfers and churn: %s', (lines, transfers, countsLeaving) => {
-    const { network, uncorrected = [] } = planOfLines(`churn: { joins: 1/s }\n${lines}`);
-    expect(network.transfers).toEqual(transfers);
-    expect(uncorrected.includes('churnSkipsLeaving')).toEqual(countsLeaving);
-  });
+test('a version selects no behaviour', () => {
+  const lines = 'churn: { joins: 1/s }\nexpect: { progress: eventually by 5s }';
+  expect(planOfLines(`${lines}\nversion: 0.3.0`)).toEqual(planOfLines(lines));
 });
 
 describe('options', () => {

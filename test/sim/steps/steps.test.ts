@@ -128,12 +128,10 @@ test('each fact has its step, its actor and its words', () => {
   `);
 });
 
-test('a violation may have no message, and a start of an earlier version no words', () => {
-  const { all, run } = recorded({});
+test('a violation may have no message', () => {
+  const { run } = recorded({});
   const broken = { what: 'property', name: 'sure', holds: false, message: null } as const;
   expect(factText(broken, textContextOf(run))).toBe('"sure" is violated');
-  const { event } = all[0].step as RunStep;
-  expect(actorOf({ what: 'event', event: { ...event, says: null } })).toBe(0);
 });
 
 describe('a recorder', () => {

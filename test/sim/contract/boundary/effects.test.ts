@@ -4,7 +4,6 @@ import { loadText } from '../../../support/load-text.ts';
 import { play, withEffects } from './pingers.ts';
 
 const OWN_LINE = /effects\.test\.ts:\d+/;
-const OLD = 'version: 0.18.0';
 const [hello, retry] = [{ kind: 'hello' }, { kind: 'retry' }];
 
 test.each([
@@ -67,29 +66,13 @@ test.each([
   expect(breakdown.stack[0]).toMatch(OWN_LINE);
 });
 
-test('with an earlier version, a kind that is a symbol gives only a warning, so that its recording replays', () => {
-  const sendsSymbol = withEffects((ctx) => ctx.send(1, { kind: Symbol('hello') }));
-  const { report, mistakes } = play(sendsSymbol, OLD);
-  expect(report.run.ending).toBe('complete');
-  expect(mistakes).toEqual([expect.stringContaining('expected a kind that is a string')]);
-});
-
 const cancelsByTimer = withEffects((ctx) => {
   ctx.setTimer(retry, 1_000);
   ctx.cancelTimer(retry);
 });
 
-test('a timer stands for its kind, but not with an earlier version', () => {
-  const retriesWith = (version) => play(cancelsByTimer, version).simulation.world.process(0).state.retries;
-  expect([retriesWith(''), retriesWith(OLD)]).toEqual([0, 1]);
-});
-
-test('with an earlier version, a message to null is blamed for the failure that it causes', () => {
-  const { breakdown } = play(
-    withEffects((ctx) => ctx.send(null, hello)),
-    OLD,
-  ).report;
-  expect(breakdown).toMatchObject({ rule: 'valid effects', message: expect.stringContaining('ctx.send with null') });
+test('a timer stands for its kind', () => {
+  expect(play(cancelsByTimer).simulation.world.process(0).state.retries).toBe(0);
 });
 
 async function check(system) {

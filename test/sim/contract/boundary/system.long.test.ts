@@ -6,7 +6,6 @@ import { planOf, Simulation } from '../../../../sim/index.ts';
 import { createParts, planFor, play, withMistake } from './pingers.ts';
 
 const OWN_LINE = /(system\.long\.test|pingers)\.ts:\d+/;
-const OLD = 'version: 0.18.0';
 
 const throws = () => () => {
   throw new RangeError('lost');
@@ -116,12 +115,12 @@ test.each([
   for (const text of mistakes) expect(text).toMatch(OWN_LINE);
 });
 
-test.each([OLD, ''])('a Set from populate gives the same run as a list: %s', (version) => {
+test('a Set from populate gives the same run as a list', () => {
   const asSet =
     (valid) =>
     (...args) =>
       new Set(valid(...args));
-  const { simulation } = play(withMistake('membership.populate', asSet), version);
+  const { simulation } = play(withMistake('membership.populate', asSet));
   expect(simulation.fingerprint).toBe(valid.simulation.fingerprint);
 });
 
@@ -158,11 +157,9 @@ test('the search for that line does not change the run, even if the function cou
   expect(numbers.slice(0, 3)).toEqual([0, 1, 2]);
 });
 
-test('with an earlier version, a verdict stays a number, because the fingerprint depends on it', () => {
+test('a verdict that is a number counts as its text', () => {
   const judge = { verdict: () => ({ verdict: 1 }), verdicts: { 1: { good: true, description: '' } } };
-  const verdictWith = (version) =>
-    play(withMistake('judge', is(judge)), version).simulation.world.ended()[0].judgement.verdict;
-  expect([verdictWith(OLD), verdictWith('')]).toEqual([1, '1']);
+  expect(play(withMistake('judge', is(judge))).simulation.world.ended()[0].judgement.verdict).toBe('1');
 });
 
 describe('a gauge that fails late', () => {
@@ -189,16 +186,13 @@ test.each([
   ['metrics.ticks.perNode', gives(null)],
   ['metrics.cost.perRequest.value', gives(Infinity)],
   ['describe.changes', throws],
-])('with an earlier version, %s ends the run as in its recordings', (path, change) => {
-  const endingWith = (version) => play(withMistake(path, change), version).report.run.ending;
-  expect([endingWith(OLD), endingWith('')]).toEqual(['broken', 'complete']);
+])('a mistake in %s does not end the run', (path, change) => {
+  expect(play(withMistake(path, change)).report.run.ending).toBe('complete');
 });
 
-test('an invalid size counts as the default, but not with an earlier version', () => {
-  const fingerprintWith = (bytes, version) =>
-    play(withMistake('messages.hello.bytes', gives(bytes)), version).simulation.fingerprint;
-  expect(fingerprintWith(-2_000, '')).toBe(fingerprintWith(100, ''));
-  expect(fingerprintWith(-2_000, OLD)).not.toBe(fingerprintWith(100, OLD));
+test('an invalid size counts as the default', () => {
+  const fingerprintWith = (bytes) => play(withMistake('messages.hello.bytes', gives(bytes))).simulation.fingerprint;
+  expect(fingerprintWith(-2_000)).toBe(fingerprintWith(100));
 });
 
 test('a hook keeps its object, also one with private fields', () => {

@@ -212,13 +212,3 @@ describe('of two pauses', () => {
     expect(run.faults[1]).toMatchObject({ changed: 0, why: 'p0 was already paused' });
   });
 });
-
-test.each([
-  ['a second jump replaces the first', 'skew', { by: '5s' }, { by: '1s' }, { clockMs: 11_000 }],
-  ['a slow disk is no longer full', 'disk', { writes: 'refused' }, { latency: '1ms', for: '1s' }, { disk: null }],
-  ['a second pause is ignored', 'pause', { for: '1s' }, {}, { status: 'up' }],
-  ['a second crash is ignored', 'crash', { restart: '1s' }, {}, { status: 'up' }],
-])('before 0.5.0, %s', (_, kind, first, second, expected) => {
-  const plan = planWith([at(1, kind, { nodes: 'p0', ...first }), at(2, kind, { nodes: 'p0', ...second })]);
-  expect(conditionAt(10_000, { ...plan, uncorrected: ['faultsCompose'] })[0]).toMatchObject(expected);
-});

@@ -55,13 +55,9 @@ test('no ordinary peer replaces a superpeer', () => {
   expect(() => run(lines, 'superpeer')).toThrow('return: true');
 });
 
-test.each([
-  ['', 1],
-  ['cool-down: 5s', 1],
-  ['version: 0.7.0', 3],
-])('open sessions of a trace do not end: with "%s", %i crashed', (more, crashes) => {
+test.each(['', 'cool-down: 5s'])('open sessions of a trace do not end, with "%s"', (more) => {
   const trace = 'churn: { keep: 0, trace: { file: s, crashes: 100% } }\ndata: { s: "a,0,NA\\nb,0,NA\\nc,0,6" }';
-  expect(countCrashes(run(`nodes: 3\n${trace}\n${more}`))).toEqual([crashes]);
+  expect(countCrashes(run(`nodes: 3\n${trace}\n${more}`))).toEqual([1]);
 });
 
 test('a participant whose only state in a trace is down never starts', () => {

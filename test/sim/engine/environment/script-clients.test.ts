@@ -50,7 +50,6 @@ describe('ana is at the superpeer east, and eva at west', () => {
     ['`all` includes a client that has shut itself down', search('west', 'all'), ['ana'], 1],
     ['`any` is a live client', search('west', 'any 2'), ['ana'], 0],
     ['a request without any client is unserved', search('peer', 'any'), [], 1],
-    ['version 0.11.0 asks all processes', `version: 0.11.0, ${search('eva', 'all')}`, ['ana'], 3],
   ])('%s', (_, keys, asked, unserved) => {
     const result = run(keys);
     expect([result.asked, result.unserved]).toEqual([asked, unserved]);

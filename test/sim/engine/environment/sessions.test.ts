@@ -113,12 +113,6 @@ testTranscripts('./testdata/sessions.txt', {
     churn: [{ sessions: sessions(), keep: 1, untilUs: 100 * MS }],
     actions: [at(5, 'leave', 'p0')],
   },
-  'in earlier versions it had one': {
-    system: lingers,
-    churn: [{ sessions: sessions(), keep: 1, untilUs: 100 * MS }],
-    uncorrected: ['churnSkipsLeaving'],
-    actions: [at(5, 'leave', 'p0')],
-  },
   'the end of a session that is skipped leaves the process up': {
     system: { membership: notFirst },
     churn: [{ sessions: sessions(), ...once }],

@@ -83,14 +83,11 @@ test('each workload draws with its own exponent, for the given number of items',
   expect(drawn).toEqual(expected);
 });
 
-test.each([
-  ['', 0.4, 0.6],
-  ['version: 0.7.0', 0.8, 1],
-])('with "%s", the first half of a Chord ring gets from %d to %d of the lookups', (version, min, max) => {
+test('the first half of a Chord ring gets about half of the lookups', () => {
   const workload = 'workload: { lookup: { rate: 400/s, keys: { zipf: 0.8 } } }';
-  const run = simulate(chord, `system: chord\nnodes: 2\nduration: 1s\nconfig: { idBits: 20 }\n${workload}\n${version}`);
+  const run = simulate(chord, `system: chord\nnodes: 2\nduration: 1s\nconfig: { idBits: 20 }\n${workload}`);
   const { operations } = run.finish();
   const share = operations.filter(({ operation }) => operation.key < 1 << 19).length / operations.length;
-  expect(share).toBeGreaterThan(min);
-  expect(share).toBeLessThan(max);
+  expect(share).toBeGreaterThan(0.4);
+  expect(share).toBeLessThan(0.6);
 });

@@ -47,11 +47,8 @@ test.prop([seconds, seconds, seconds, fc.constantFrom('auto', '7s')], { numRuns:
   },
 );
 
-test.each([
-  ['', 'failed'],
-  ['version: 0.13.0', 'passed'],
-])('`always until` includes a crash at its end, with "%s": %s', (version, result) => {
-  expect(assess(start(`${version}\nfaults: ${outage(15, 1)}\nexpect: { fine: always until 15s }`)).result).toBe(result);
+test('`always until` includes a crash at its end', () => {
+  expect(assess(start(`faults: ${outage(15, 1)}\nexpect: { fine: always until 15s }`)).result).toBe('failed');
 });
 
 test('frequent faults cost few checks, and their last deadline is still checked', () => {

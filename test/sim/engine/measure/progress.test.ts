@@ -105,7 +105,6 @@ test.each([{}, { per: 'node' }])('requests for peers that shut themselves down e
     expect: [{ progress: 'stable within 45s of the last fault' }],
   };
   expect(simulate(superpeer, scenario).finish().failures).toEqual([expect.stringContaining('"unserved"')]);
-  expect(simulate(superpeer, { ...scenario, version: '0.8.0' }).finish().failures).toEqual([]);
 });
 
 test('with a budget of 0%, progress does not pass if lost messages made a request fail', () => {

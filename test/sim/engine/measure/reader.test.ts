@@ -93,11 +93,11 @@ describe('with a judge that keeps records', () => {
   });
 
   /** The names of the properties that fail. */
-  function listFailed(checks: object, version?: string): string[] {
+  function listFailed(checks: object): string[] {
     const names = Object.keys(checks);
     const script = ['1s', '2s', '3s', '4s'].map((at) => ({ at, work: { node: 0 } }));
     const expectations = names.map((name) => ({ [name]: 'always' }));
-    const scenario = { version, duration: '5s', script, expect: expectations };
+    const scenario = { duration: '5s', script, expect: expectations };
     const run = simulate(withChecks(system, [checks]), scenario).finish();
     expect(run.simulation.breakdown).toBeNull();
     return names.filter((name) => run.violation(name) !== null);
@@ -108,12 +108,8 @@ describe('with a judge that keeps records', () => {
     ended: (world, { ended }) => ended.every((record) => world.ended().includes(record)),
   };
 
-  test.each([undefined, '0.18.0'])('a property finds them among those of the world (version: %s)', (version) => {
-    expect(listFailed(findsRecords, version)).toEqual([]);
-  });
-
-  test('in 0.19.0 it did not, as the recordings of that version say', () => {
-    expect(listFailed(findsRecords, '0.19.0')).toEqual(['pending', 'ended']);
+  test('a property finds them among those of the world', () => {
+    expect(listFailed(findsRecords)).toEqual([]);
   });
 
   const CHANGES = {
@@ -165,19 +161,4 @@ describe('with a judge that keeps records', () => {
       expect(run.failures).toEqual([]);
     });
   });
-});
-
-test('before 0.19.0, other properties saw what one had assigned', () => {
-  const meddler = (world) => void world.ended().map((record) => Object.assign(record, { isSeen: true }));
-  const other = (world) => world.ended().every(({ isSeen }) => isSeen);
-  const scenario = { duration: '2s', script: [{ at: '1s', echo: { node: 0 } }] };
-  const holdsWith = (version: string) =>
-    simulate(withChecks(copies, [{ meddler, other }]), {
-      ...scenario,
-      version,
-      expect: [{ meddler: 'always' }, { other: 'always' }],
-    })
-      .finish()
-      .violation('other') === null;
-  expect([holdsWith('0.18.0'), holdsWith('0.19.0')]).toEqual([true, false]);
 });

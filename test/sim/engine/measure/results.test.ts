@@ -55,7 +55,6 @@ describe('one operation fails at 20s, after the settling time', () => {
     ['during churn', { faults: [{ every: '7s', crash: { nodes: 3, restart: '1s' } }] }],
     ['with half of the processes down', at5s({ crash: [2, 3] })],
     ['under the error budget', { errorBudget: '50%' }],
-    ["because the scenario's version allows failures", { version: '0.10.0' }],
   ])('the pass leaves it out %s: %j', (reason, more) => {
     expect(assess({ script, ...more })).toEqual(both({ result: 'passed', leftOut: { [reason]: 1 } }));
   });
@@ -75,7 +74,6 @@ describe('one operation fails at 20s, after the settling time', () => {
   test('"correct results" alone checks the error budget', () => {
     const alone = { script, errorBudget: 0, expect: [{ 'correct results': 'stable after 10s' }] };
     expect(assess(alone)[0].finding).toContain('exceeds its error budget (1 of 2 failed)');
-    expect(assess({ ...alone, version: '0.11.0' })[0].result).toBe('passed');
   });
 
   test('a pass that packet loss excuses names the error budget as the remedy', () => {

@@ -110,11 +110,9 @@ test.each([
   ],
 ])('in %s, "%s" does not pass by leaving out cases', (system, expectation, keys) => {
   const variant = system === 'chord' ? 'paper' : 'hardened';
-  const passes = (version: string) => {
-    const common = `system: ${system}, variant: ${variant}, version: ${version}, nodes: 4, duration: 40s`;
-    return runOnce(systems.get(system), `{ ${common}, ${keys}, expect: { ${expectation} } }`).json.result === 'passed';
-  };
-  expect([passes('0.16.0'), passes('0.17.0')]).toEqual([true, false]);
+  const common = `system: ${system}, variant: ${variant}, nodes: 4, duration: 40s`;
+  const { result } = runOnce(systems.get(system), `{ ${common}, ${keys}, expect: { ${expectation} } }`).json;
+  expect(['failed', 'undecided']).toContain(result);
 });
 
 test.each(['join: 1', 'crash: superpeer-1'])('a later "%s" does not undo a recovery', (later) => {

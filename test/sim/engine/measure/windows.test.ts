@@ -181,14 +181,14 @@ describe('traffic', () => {
     expect(measures.find((each) => each.name === name).distribution.mean).toBe(mean);
   });
 
-  test.each([
-    [{}, [0, 5, 5, 4], [0, 1, 1, 1]],
-    [{ version: '0.8.0' }, [0, 5, 5, 3, 1], [0, 1, 1, 1, 1]],
-  ])('counts a replacement as the same node, with %j', (version, totals, rates) => {
+  test('counts a replacement as the same node', () => {
     const metrics = ['messages sent per node', 'messages sent per node per second'];
     const churn = { nodes: 'peer-3', keep: 0, sessions: { length: '3s', downtime: '1s', crashes: 1, return: false } };
-    const { perNode } = runStar({ ...version, faults: [], churn, measure: { metrics } });
-    expect(metrics.map((name) => perNode[name])).toEqual([totals, rates]);
+    const { perNode } = runStar({ faults: [], churn, measure: { metrics } });
+    expect(metrics.map((name) => perNode[name])).toEqual([
+      [0, 5, 5, 4],
+      [0, 1, 1, 1],
+    ]);
   });
 
   test('is neither counted nor reported unasked', () => {

@@ -47,58 +47,32 @@ const outcome = (...args: Parameters<typeof run>) =>
     .join(' ');
 
 // Retransmissions come 0.2, 0.6, 1.4, 3, 6.2, 12.6, … seconds after a loss.
-test.each<[string, Actions, string, string]>([
-  ['no fault', [upload], '10.040 echoed', '10.040 echoed'],
-  ['a cut of 5 s', [upload, cut(1_000, '5s')], '16.240 echoed', '10.040 echoed'],
-  ['a cut of 50 ms at the end', [upload, cut(10_000, '50ms')], '10.240 echoed', '60.000 timeout'],
-  ['a cut of the acknowledgements', [upload, cut(1_000, '1s', { 'one-way': true })], '11.440 echoed', '10.040 echoed'],
-  ['a cut that outlasts the retries', [download, cut(1_000, '10s')], '22.640 echoed', '60.000 timeout'],
-  [
-    'a cut that outlasts the longest backoff',
-    [call(10 * MB, 500), cut(1_000, '210s')],
-    '334.640 echoed',
-    '500.000 timeout',
-  ],
-  [
-    'half of the packets are lost for 4 s',
-    [upload, at(1_000, 'degrade', { loss: 0.5, for: '4s' })],
-    '12.040 echoed',
-    '10.040 echoed',
-  ],
-  [
-    'an earlier transfer has timed out',
-    [call(100 * MB, 1), call(10 * MB, 60, '', 5_000)],
-    '15.040 echoed',
-    '25.040 echoed',
-  ],
-  ['the receiver pauses', [upload, at(1_000, 'pause', { nodes: 1, for: '5s' })], '10.040 echoed', '10.040 echoed'],
-  ['the receiver crashes', [upload, at(1_000, 'crash', 1)], '1.010 reset', '1.010 reset'],
-  [
-    'the receiver crashes during a long cut',
-    [upload, cut(1_000, '10s'), at(2_000, 'crash', 1)],
-    '13.620 reset',
-    '60.000 timeout',
-  ],
-  ["the receiver's host reboots", [upload, reboot(1_000, '2s')], '4.020 reset', '60.000 timeout'],
-  ["the sender's host reboots", [download, reboot(1_000, '2s')], '60.000 timeout', '60.000 timeout'],
-  ['the sender exits', [download, at(1_000, 'leave', 1)], '10.040 echoed', '10.040 echoed'],
-  [
-    'the sender exits, and its host crashes',
-    [download, at(1_000, 'leave', 1), reboot(2_000, '1s')],
-    '60.000 timeout',
-    '10.040 echoed',
-  ],
-  ['a connect during a reboot', [reboot(0, '400ms'), ping], '0.640 echoed', '60.000 timeout'],
-  ['a reboot that outlasts the retries', [reboot(0, '7s'), ping], '60.000 timeout', '60.000 timeout'],
-  ['a reboot after the handshake', [ping, reboot(15, '400ms')], '0.640 reset', '60.000 timeout'],
-  ['a reboot before the first byte', [upload, reboot(15, '400ms')], '0.640 reset', '10.040 reset'],
-  ['a reboot after a lost acceptance', [ping, cut(5, '10ms'), reboot(20, '400ms')], '0.650 echoed', '60.000 timeout'],
-  ['a reboot after a lost reply', [ping, cut(25, '10ms'), reboot(40, '10ms')], '60.000 timeout', '0.240 echoed'],
-  ['a crash after a lost reply', [ping, cut(25, '10ms'), at(40, 'crash', 1)], '0.050 reset', '60.000 timeout'],
-  ['an exit after a lost reply', [ping, cut(25, '10ms'), at(40, 'leave', 1)], '0.240 echoed', '60.000 timeout'],
-])('%s: today and in version 0.5.0', (_, actions, today, formerly) => {
-  expect(outcome(actions)).toBe(today);
-  expect(outcome(actions, {}, { uncorrected: ['connectionsObeyFaults'] })).toBe(formerly);
+test.each<[string, Actions, string]>([
+  ['no fault', [upload], '10.040 echoed'],
+  ['a cut of 5 s', [upload, cut(1_000, '5s')], '16.240 echoed'],
+  ['a cut of 50 ms at the end', [upload, cut(10_000, '50ms')], '10.240 echoed'],
+  ['a cut of the acknowledgements', [upload, cut(1_000, '1s', { 'one-way': true })], '11.440 echoed'],
+  ['a cut that outlasts the retries', [download, cut(1_000, '10s')], '22.640 echoed'],
+  ['a cut that outlasts the longest backoff', [call(10 * MB, 500), cut(1_000, '210s')], '334.640 echoed'],
+  ['half of the packets are lost for 4 s', [upload, at(1_000, 'degrade', { loss: 0.5, for: '4s' })], '12.040 echoed'],
+  ['an earlier transfer has timed out', [call(100 * MB, 1), call(10 * MB, 60, '', 5_000)], '15.040 echoed'],
+  ['the receiver pauses', [upload, at(1_000, 'pause', { nodes: 1, for: '5s' })], '10.040 echoed'],
+  ['the receiver crashes', [upload, at(1_000, 'crash', 1)], '1.010 reset'],
+  ['the receiver crashes during a long cut', [upload, cut(1_000, '10s'), at(2_000, 'crash', 1)], '13.620 reset'],
+  ["the receiver's host reboots", [upload, reboot(1_000, '2s')], '4.020 reset'],
+  ["the sender's host reboots", [download, reboot(1_000, '2s')], '60.000 timeout'],
+  ['the sender exits', [download, at(1_000, 'leave', 1)], '10.040 echoed'],
+  ['the sender exits, and its host crashes', [download, at(1_000, 'leave', 1), reboot(2_000, '1s')], '60.000 timeout'],
+  ['a connect during a reboot', [reboot(0, '400ms'), ping], '0.640 echoed'],
+  ['a reboot that outlasts the retries', [reboot(0, '7s'), ping], '60.000 timeout'],
+  ['a reboot after the handshake', [ping, reboot(15, '400ms')], '0.640 reset'],
+  ['a reboot before the first byte', [upload, reboot(15, '400ms')], '0.640 reset'],
+  ['a reboot after a lost acceptance', [ping, cut(5, '10ms'), reboot(20, '400ms')], '0.650 echoed'],
+  ['a reboot after a lost reply', [ping, cut(25, '10ms'), reboot(40, '10ms')], '60.000 timeout'],
+  ['a crash after a lost reply', [ping, cut(25, '10ms'), at(40, 'crash', 1)], '0.050 reset'],
+  ['an exit after a lost reply', [ping, cut(25, '10ms'), at(40, 'leave', 1)], '0.240 echoed'],
+])('the outcome of a request: %s', (_, actions, expected) => {
+  expect(outcome(actions)).toBe(expected);
 });
 
 test('a fault that stalls a transfer has changed something', () => {

@@ -46,10 +46,6 @@ describe.each<[string, RunSpec]>([
       const actions = [does(0, 1, ask(0, echo(10), 3 * S)), { ...burst(tell(1, 1500)), atUs: 0.21 * S }, crash];
       expect(received(actions)).toEqual([kind === 'crash' ? '0.430 reset of 10 to 0' : '3.000 timeout of 10 to 0']);
     });
-
-    test('goes on sending in version 0.7.0', () => {
-      expect(received([burst(), crash], { uncorrected: ['crashesEmptyQueues'] })).toHaveLength(10);
-    });
   });
 
   test('outlives a process that exits, but not its host', () => {

@@ -27,7 +27,6 @@ test('shares partition the nodes among workloads', () => {
   fc.assert(fc.property(fc.nat(), fc.integer({ min: 7, max: 20 }), share, share, fc.boolean(), fc.boolean(), holds), {
     numRuns: 20,
   });
-  expect(new Set(listIssuers(['any 30%', 'any 70%'], { version: '0.8.0' })).size).toBeLessThan(20);
 });
 
 test('shares of more than 100% keep their sizes', () => {
@@ -77,5 +76,4 @@ test.each([
     { at: '3ms', [start]: 'any' },
   ];
   expect(run({ faults }).faults.map(({ changed }) => changed)).toEqual([10, 8, 1]);
-  if (stop !== 'pause') expect(run({ faults, version: '0.8.0' }).faults[1].changed).toBe(0);
 });

@@ -118,13 +118,12 @@ test.each([
   'faults: { at: 0, partition: [ any 2, any 3 ] }',
   'faults: { at: 0, degrade: { between: [ any 2, any 3 ], loss: 100% } }',
   'network: { links: [ { between: [ any 2, any 3 ], loss: 100% } ] }',
-])('%s cuts six links of five nodes, and did not in version 0.7', (lines) => {
-  const countCut = (version: string) => (seed: number) => {
-    const { world, network } = run(`nodes: 5\nseed: ${seed}\n${lines}\n${version}`, 'greeters');
+])('%s cuts six links of five nodes', (lines) => {
+  const countCut = (seed: number) => {
+    const { world, network } = run(`nodes: 5\nseed: ${seed}\n${lines}`, 'greeters');
     return listPairs(5).filter(([a, b]) => !world.reachable(a, b) || network.link(a, b).loss === 1).length;
   };
-  expect(indices(5).map(countCut(''))).toEqual([6, 6, 6, 6, 6]);
-  expect(indices(5).map(countCut('version: 0.7.0'))).not.toEqual([6, 6, 6, 6, 6]);
+  expect(indices(5).map(countCut)).toEqual([6, 6, 6, 6, 6]);
 });
 
 test('regions have the shares of their placement', () => {

@@ -26,7 +26,6 @@ test.each([
   [{ overdue: '2s' }, 3 / 5],
   [{ overdue: '40s' }, 1],
   [{ overdue: { ask: 'never' } }, 1],
-  [{ version: '0.5.0' }, 1],
 ])('with %j, the share of correct results is %d', (more, share) => {
   expect(report({ ...more, expect: [{ 'asks correct': 1 }] }).expectations[0].measured).toBe(share);
 });

@@ -106,7 +106,6 @@ test.each([
     report({ ...RING, duration: '1m', faults: { at: '10s', crash: 'any 30%' }, ...parts, ...more }).expectations[0];
   expect(evaluate({})).toMatchObject({ result: 'undecided', finding: expect.stringContaining('cool-down') });
   expect(evaluate({ 'cool-down': '15s' }).result).toBe('failed');
-  expect(evaluate({ version: '0.8.0' }).result).toBe('passed');
 });
 
 test.each([
@@ -137,7 +136,6 @@ test('anti-entropy has no residue in any window, and each update is in one windo
     measure: { every: '4s', until: '8s' },
   };
   expect(report(scenario).series.values).toMatchObject({ residue: [null, 0, 0], updates: [null, 2, 2] });
-  expect(report({ ...scenario, version: '0.8.0' }).series.values.residue[1]).toBeGreaterThan(0);
 });
 
 test('writes that all succeed are all good, though none has the first good verdict', () => {

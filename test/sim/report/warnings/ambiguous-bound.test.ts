@@ -29,11 +29,6 @@ test.each([
   },
 );
 
-test('pinned to version 0.9.0, `at most: 5` on a share means 500%, so the expectation passes', () => {
-  const scenario = { ...createScenario(6, 10, '{ at most: 5 }'), version: '0.9.0' };
-  expect(simulate(copies, scenario).finish().report.result).toBe('passed');
-});
-
 test.each([
   ['{ at most: 5 }', ['failed', 'passed']],
   ['{ at least: 20 }', ['passed', 'failed']],

@@ -58,12 +58,6 @@ describe('a refusal', () => {
     ['a file without rows', TRACE, '# none', 'a.yaml:4:17: churn.trace: found no rows in f'],
     ['only late sessions', TRACE, 'a,60,70', 'expected sessions before the end of the run'],
     ['an unknown setting', GRAPH.replace('f }', 'f, heder: true }'), 'a b', 'unknown key "heder"'],
-    [
-      'a setting that an old version lacks',
-      `version: 0.4.0\n${MATRIX.replace('f }', 'f, form: links }')}`,
-      '0',
-      '`form`',
-    ],
   ])('of %s is in the scenario', (_, lines, f, problem) => {
     expect(problemsOf(`nodes: 3\n${lines}`, f)).toContain(problem);
   });
@@ -96,7 +90,6 @@ describe('the hosts of a matrix', () => {
     ['may be fewer than its rows, in another case', named('C', 'A'), 5, 'hosts by name'],
     ['may be named by `host`', 'participants: { x: { host: b }, y: { host: a } }\n', 3, 'hosts by name'],
     ['are in order if no name fits', named('x', 'y'), 1, 'hosts in order'],
-    ['are in order with an old version', `version: 0.4.0\n${named('c', 'b', 'a')}`, 1, '3 hosts'],
   ])('%s', (_, lines, ms, form) => {
     expect(measure(lines)).toEqual({ ms, form: expect.stringContaining(form), warnings: [] });
   });
@@ -119,7 +112,6 @@ describe('the hosts of a matrix', () => {
 test.each([
   ['by name', named('leaf', 'other', 'hub'), [[2], [2], [0, 1]]],
   ['in order', named('x', 'y', 'z'), [[1, 2], [0], [0]]],
-  ['in order with an old version', `version: 0.4\n${named('leaf', 'other', 'hub')}`, [[1, 2], [0], [0]]],
 ])('the nodes of a graph are processes %s', (_, lines, neighbours) => {
   expect(planOf(`${lines}${GRAPH}`, 'hub leaf\nhub other').config.topology).toEqual(neighbours);
 });
@@ -172,9 +164,7 @@ script: { at: 1s, search: { node: p, resource: nothing } }`;
   expect(simulation.counters.sentByKind().lookup).toBe(2 * 4 - 3);
 });
 
-test('version 0.5.0 reads the positions in an Inet file with tabs as links, as it did', () => {
+test('the positions in an Inet file with tabs are no links', () => {
   const inet = '2 1\n0\t70\t80\n1\t90\t10\n0\t1\t25';
-  const formOf = (version: string) => planOf(`version: ${version}\nnodes: 4\n${GRAPH}`, inet).files[0].form;
-  expect(formOf('0.5.0')).toContain('4 nodes with 3 links');
-  expect(formOf('0.6.0')).toContain('2 nodes with 1 link');
+  expect(planOf(`nodes: 4\n${GRAPH}`, inet).files[0].form).toContain('2 nodes with 1 link');
 });

@@ -62,9 +62,8 @@ describe('an override', () => {
     expect(plan(text, ['churn.joins=']).churn).toEqual([]);
   });
 
-  test('with an empty value sets null for `heal`, and in an earlier version', () => {
+  test('with an empty value sets null for `heal`', () => {
     expect(plan(text, ['faults.at=1s', 'faults.heal=']).actions[0].action.kind).toBe('heal');
-    expect(told(text, ['version=0.5.0', 'network.loss='])).toContain('found nothing (null)');
   });
 
   test.each([

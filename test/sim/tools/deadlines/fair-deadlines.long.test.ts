@@ -36,9 +36,8 @@ const SHAPES = [
   ['faults under hunt', { hunt: { faults: [{ isolate }] } }],
 ] as const;
 
-test.each(SHAPES)('a hunt passes a correct protocol with %s, unlike version 0.5.0', (_, more) => {
+test.each(SHAPES)('a hunt passes a correct protocol with %s', (_, more) => {
   expect(countFailures(more)).toBe(0);
-  expect(countFailures({ ...more, version: '0.5.0' })).toBeGreaterThan(0);
 });
 
 test('a hunt still finds a protocol that does not converge', () => {

@@ -32,8 +32,8 @@ describe('a scenario that fails only because of its slow tail', () => {
   });
   const own = new Map([['stamps', stamps as unknown as System]]);
 
-  function failingSeeds(more = ''): readonly number[] {
-    const scenario = plainOf(`{ system: stamps, duration: 10s, nodes: 2, expect: { prompt: always }, ${more}
+  function failingSeeds(): readonly number[] {
+    const scenario = plainOf(`{ system: stamps, duration: 10s, nodes: 2, expect: { prompt: always },
       network: { latency: { pareto: { minimum: 10ms, shape: 1.1 } } } }`);
     const base = createHuntBase(scenario, planFromRaw(scenario, own));
     const fails = (seed: number) =>
@@ -43,10 +43,6 @@ describe('a scenario that fails only because of its slow tail', () => {
 
   test('fails in a quarter of the seeds, and in the first', () => {
     expect(failingSeeds()).toEqual([0, 4, 8, 12]);
-  });
-
-  test('failed in none before version 0.5.0', () => {
-    expect(failingSeeds('version: 0.4.0,')).toEqual([]);
   });
 });
 
@@ -100,10 +96,7 @@ test('the distribution of a value under `vary` is kept too', () => {
   expect(latencyIn(drawn[4])).toEqual({ weibull: { scale: '9ms', shape: 0.5 } });
 });
 
-test('no latency is added to a plane, except before version 0.5.0', () => {
+test('no latency is added to a plane', () => {
   const PLANE = 'network: { plane: { side: 30ms } }';
   expect(scenariosOf(scenarioWith(PLANE), 6).flatMap((each) => latencyIn(each) ?? [])).toEqual([]);
-  expect(
-    scenariosOf(scenarioWith(`${PLANE}, version: 0.4.0`), 6).flatMap((each) => latencyIn(each) ?? []),
-  ).toHaveLength(6);
 });

@@ -1,7 +1,9 @@
 /** What a user can rely on after shrinking. Sizes are read from plain runs, and not from the shrinker's profile. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { ContractViolationError } from '../../../../sim/contract/contract-violation.ts';
 import { allProcesses } from '../../../../sim/contract/helpers.ts';
+import { markTested } from '../../../../sim/contract/strictness.ts';
 import { MINUTE, Simulation } from '../../../../sim/index.ts';
 import { planFromRaw, runScenario } from '../../../../sim/tools/runs/run.ts';
 import { eventBudget } from '../../../../sim/tools/runs/time-limit.ts';
@@ -90,14 +92,18 @@ describe('a shrunk fault has no needless victim', () => {
   });
 });
 
-test('a scenario of a version whose gauges end a run is not shrunk to one in which a gauge throws first', async () => {
-  const gauges = (world) => (world.size < 3 ? JSON.parse('') : {});
+test('a scenario of a built-in system is not shrunk to one in which a gauge ends the run first', async () => {
+  const gauges = (world) => {
+    if (world.size < 3) throw new ContractViolationError('no exception', 'too few nodes');
+    return {};
+  };
   const systems = copiesWith(
     (world) => (world.process(0).state.value > 0 ? { message: 'written', processes: [] } : null),
     { gauges },
   );
+  markTested(systems.get('copies'));
   const keys =
-    'system: copies, version: 0.18.0, nodes: 5, duration: 9s, script: [ { at: 5s, write: { node: 0 } } ], expect: [ fine: always ]';
+    'system: copies, nodes: 5, duration: 9s, script: [ { at: 5s, write: { node: 0 } } ], expect: [ fine: always ]';
   expect((await shrink(keys, 400_000, systems)).scenario.nodes).toBe(3);
 });
 

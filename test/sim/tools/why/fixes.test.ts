@@ -24,7 +24,7 @@ describe('a trait that violates another property', () => {
   });
 
   test('is no fix, even if it is in the fixed variant', () => {
-    const plan = planWith(`system: cured, ${CRASH}, expect: [ careful or quick: always, not careful: always ]`);
+    const plan = planWith(`system: fixed, ${CRASH}, expect: [ careful or quick: always, not careful: always ]`);
     expect(fixIn(plan)).toEqual({ traits: [['careful', true]], violates: 'not careful' });
   });
 

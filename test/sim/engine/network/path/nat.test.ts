@@ -33,14 +33,6 @@ describe('a host behind a NAT', () => {
     expect(inputsOf(simulation, 0)).toEqual(['0.070 echo 2 from 1']);
   });
 
-  test('before 0.5.0, does not get a packet that is sent before the NAT opens', () => {
-    const actions = [doing(0, 0, [tell(1, 1)]), doing(0.02 * S, 1, [tell(0, 2)])];
-    const plan = planOf(scripted, { actions, network: { nat } });
-    const simulation = new Simulation({ ...plan, uncorrected: ['natDecidesAtArrival'] });
-    simulation.run();
-    expect(inputsOf(simulation, 1)).toEqual([]);
-  });
-
   test('can ask others. Their requests time out, even if it has contacted them', () => {
     const simulation = run(
       [
@@ -70,14 +62,12 @@ describe('a host behind a NAT', () => {
 describe('two hosts behind NATs that connect to each other', () => {
   const network = { nat: { who: who(0, 1), share: 1, timeoutUs: 120 * S } };
 
-  function countResponses(secondMs: number, uncorrected: string[] = []): number {
+  function countResponses(secondMs: number): number {
     const actions = [does(0, 0, ask(1, echo(1), 4 * S)), does(secondMs, 1, ask(0, echo(2), 4 * S))];
-    const simulation = new Simulation({ ...planOf(scripted, { actions, network, durationUs: 20 * S }), uncorrected });
+    const simulation = new Simulation(planOf(scripted, { actions, network, durationUs: 20 * S }));
     simulation.run();
     return [0, 1].flatMap((address) => inputsOf(simulation, address)).filter((line) => /echoed/.test(line)).length;
   }
-
-  const AS_0_19 = ['simultaneousOpenNeedsPorts'];
 
   test.each([0, 20, 900])('both fail if they begin %i ms apart, since each request has a new port', (ms) => {
     expect(countResponses(ms)).toBe(0);
@@ -89,32 +79,11 @@ describe('two hosts behind NATs that connect to each other', () => {
     for (const address of [0, 1]) expect(inputsOf(simulation, address).join()).toContain('echoed');
   });
 
-  test.each([0, 20, 900])('in 0.19.0, both got through if they began %i ms apart', (ms) => {
-    expect(countResponses(ms, AS_0_19)).toBe(2);
-  });
-
   test.each([
     ['still tries', 2_000],
     ['has given up', 10_000],
   ])('both fail if the second begins much later, when the first %s', (_, ms) => {
-    expect([countResponses(ms), countResponses(ms, AS_0_19)]).toEqual([0, 0]);
-  });
-
-  test('in 0.19.0, a later attempt did not undo that', () => {
-    const actions = [
-      does(0, 0, ask(1, echo(1), 4 * S)),
-      does(900, 1, ask(0, echo(2), 4 * S)),
-      does(1_200, 1, ask(0, echo(3), 4 * S)),
-    ];
-    // The first SYN is sent again at 0.2 s, 0.6 s and 1.4 s. Handshake and request then take two round trips.
-    const plan = planOf(scripted, { actions, network, durationUs: 20 * S });
-    const simulation = new Simulation({ ...plan, uncorrected: AS_0_19 });
-    simulation.run();
-    expect(inputsOf(simulation, 0)).toContain('1.600 echoed 1 for 1 from 1');
-  });
-
-  test('before 0.19.0, a failed attempt let the other host in', () => {
-    expect(countResponses(10_000, ['natTracksConnections'])).toBe(1);
+    expect(countResponses(ms)).toBe(0);
   });
 });
 

@@ -1,5 +1,4 @@
-# The hunt of hardened gossip in 0.6.0. The version keeps the run of each seed.
-version: 0.6.0
+# A hunt of hardened gossip, whose duplicates come at most 2s late.
 system: gossip
 variant: hardened
 duration: 14m

@@ -22,7 +22,6 @@ test.each([
   ['faults: { at: 1s, partition: [ any, rest ] }', ['one-way']],
   ['hunt: { aim: all }', ['duplicate', 'delay', 'disk']],
   [`faults: ${CRASH}, hunt: { aim: [ delay ] }`, ['delay']],
-  [`faults: ${CRASH}, version: 0.4.0`, []],
 ])('a scenario with "%s" allows the aims %j', (keys, allowed) => {
   expect(baseOf(scenarioWith(keys)).aims.allowed).toEqual(allowed);
 });
@@ -54,10 +53,7 @@ test.each([
   for (const action of actionsOf(keys)) expect(action.withinUs).not.toBeNull();
 });
 
-test.each([
-  ['', true],
-  [', version: 0.6.0', undefined],
-])('aimed crashes%s have force: %s', (version, force) => {
-  const aimed = actionsOf(`faults: ${CRASH}${version}`).filter(({ moment }) => moment !== undefined);
-  expect(new Set(aimed.map((crash) => crash.force))).toEqual(new Set([force]));
+test('an aimed crash happens even if its moment does not come', () => {
+  const aimed = actionsOf(`faults: ${CRASH}`).filter(({ moment }) => moment !== undefined);
+  expect(new Set(aimed.map((crash) => crash.force))).toEqual(new Set([true]));
 });

@@ -20,12 +20,11 @@ const keepsOld = modify(chord, {
 });
 
 test.each([
-  ['finds replicas that ignore a second upload', keepsOld, {}, 'failed'],
-  ['of version 0.10.0 misses replicas that ignore a second upload', keepsOld, { version: '0.10.0' }, 'passed'],
-  ['finds nothing in the real Chord', chord, {}, 'passed'],
-])('a search with a plain workload of uploads %s', async (_, system, parts, result) => {
+  ['finds replicas that ignore a second upload', keepsOld, 'failed'],
+  ['finds nothing in the real Chord', chord, 'passed'],
+])('a search with a plain workload of uploads %s', async (_, system, result) => {
   const workload = [{ upload: { rate: '2/s', until: '5s' } }];
-  const scenario = { nodes: 4, duration: '10s', workload, expect: [{ 'keys in place': 'stable by 10s' }], ...parts };
+  const scenario = { nodes: 4, duration: '10s', workload, expect: [{ 'keys in place': 'stable by 10s' }] };
   expect(await search(system, scenario, { runs: 6 })).toMatchObject({ result });
 });
 

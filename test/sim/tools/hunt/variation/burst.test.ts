@@ -4,7 +4,6 @@ import { copies } from '../../../../support/systems/copies.ts';
 
 test.each([
   ['finds', {}, 'failed'],
-  ['of version 0.6.0 misses', { version: '0.6.0' }, 'passed'],
   ['of regular writes has no burst, and misses', { workload: [{ write: { every: '5s', until: '20s' } }] }, 'passed'],
 ])('a search %s a race that the next write would repair', async (_, parts, result) => {
   const workload = [{ write: { rate: '0.2/s', until: '20s' } }];

@@ -41,10 +41,6 @@ test('an index beyond a list is refused', () => {
   expect(() => edit('churn.5.joins')).toThrow('an index from 0 to 2');
 });
 
-test('with an earlier version, a path replaces a list', () => {
-  expect(edit('churn.joins', { version: '0.13.0' }).churn).toEqual({ joins: 'x' });
-});
-
 test('a path may add churn that only the variation ends in time', () => {
   const [{ churn }] = variationsOf(
     { ...scenario, churn: [], hunt: { vary: { 'churn.joins': ['1/s'] }, faults: [] } },

@@ -125,8 +125,3 @@ test('the seeds 2, 6, 10, … weaken no fault', () => {
   const drawn = variationsOf({ ...scenarioWith(''), faults: [{ at: '1s', pause }] }, 15);
   for (const seed of [2, 6, 10, 14]) expect(drawn[seed].faults).toMatchObject([{ pause }]);
 });
-
-test('version 0.8.0 keeps its variations, in which one crash may become two', () => {
-  const drawn = variationsOf(scenarioWith('version: 0.8.0, faults: { at: 1s, crash: any }'), 10);
-  expect(drawn.map((each) => entriesOf(each, 'faults').length)).toContain(2);
-});

@@ -44,7 +44,6 @@ test.each([
   'expect: { all are up: always }',
   'expect: { all are up: stable within 1m of the last fault }',
   `${STABLE}, hunt: { until: 5m }`,
-  `${STABLE}, version: 0.9.0`,
 ])('a hunt may move a scripted fault much later if no fixed deadline restricts it: %s', (keys) => {
   expect(Math.max(...listFaultTimes(`${EARLY}, ${keys}`))).toBeGreaterThan(120);
 });

@@ -30,12 +30,9 @@ test.each([
   },
 );
 
-test.each(['network: { latency: { exponential: 50ms } }', 'version: 0.9.0'])(
-  'a hunt draws long-tailed delays if the latency has a tail, or with the behaviour of 0.9.0: %s',
-  (keys) => {
-    expect(Math.max(...sampleDelays(keys).flat())).toBeGreaterThan(100);
-  },
-);
+test('a hunt draws long-tailed delays if the latency has a tail', () => {
+  expect(Math.max(...sampleDelays('network: { latency: { exponential: 50ms } }').flat())).toBeGreaterThan(100);
+});
 
 test('a hunt with bounded message delays names the setting that allows longer delays', () => {
   const [, setting] = /`(.+?)`/.exec(describeUntried(baseOf(scenarioWith('')))[0]);

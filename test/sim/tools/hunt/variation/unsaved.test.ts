@@ -45,14 +45,8 @@ test.each([
   ['responds before it saves', {}, true],
   ['saves first', SAVES_FIRST, false],
   ['ignores that its disk refuses a write', { ...SAVES_FIRST, faults: [CRASHES, REFUSALS] }, true],
-  ['saves first, in version 0.18.0', { ...SAVES_FIRST, version: '0.18.0' }, true],
 ])('some seeds aim at `unsaved` if a system %s: %j', (_, parts, isExpected) => {
   expect(listVariations(parts).some(isAimed)).toBe(isExpected);
-});
-
-test('without that moment, each seed has the variation that it had before such seeds existed', () => {
-  const faultsOf = (parts: object) => listVariations({ ...SAVES_FIRST, ...parts }).map(({ faults }) => faults);
-  expect(faultsOf({})).toEqual(faultsOf({ version: '0.17.0' }));
 });
 
 test('if `vary` changes the settings, only those with the moment are aimed at', () => {
@@ -69,7 +63,6 @@ test.each([
   { faults: [{ at: '1s', crash: CRASHES.crash }] },
   { faults: [{ ...CRASHES, crash: { ...CRASHES.crash, when: 'saved' } }] },
   { hunt: { aim: [] } },
-  { version: '0.17.0' },
 ])('no crash waits for `unsaved` with %j', (parts) => {
   expect(listVariations(parts).some(isAimed)).toBe(false);
 });
