@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { defineMachine, defineSystem, type System } from '../../../sim/protocol.ts';
 import { type LoadOptions, loadRawScenario, loadScenario, parseRawScenario } from '../../../sim/scenario/load.ts';
 import { systems } from '../../support/systems/echo-system.ts';
-import { planOfLines, problemsOfLines, problemWithHint } from './load-lines.ts';
+import { planned, planOfLines, problemsOfLines, problemWithHint } from './load-lines.ts';
 
 const own = defineSystem({
   name: 'own',
@@ -79,8 +79,7 @@ test.each([
 });
 
 test('a version selects no behaviour', () => {
-  const lines = 'churn: { joins: 1/s }\nexpect: { progress: eventually by 5s }';
-  expect(planOfLines(`${lines}\nversion: 0.3.0`)).toEqual(planOfLines(lines));
+  expect(planned('churn: { joins: 1/s }\nversion: 0.3.0')).toEqual(planned('churn: { joins: 1/s }'));
 });
 
 describe('options', () => {
