@@ -12,7 +12,7 @@ import type { System } from '../../sim/index.ts';
 import { findStudyQuestion } from '../../sim/scenario/detect-study.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import type { ListOptions } from '../commands/tools.ts';
-import { type ListedLesson, lessonLines, listLessons } from '../lesson/list.ts';
+import { lessonLines, listLessons } from '../lesson/list.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';
 import { printJson, printLines, type Shell } from '../shell/shell.ts';
 import { type Layout, layoutFor, paragraph } from '../text/layout.ts';
@@ -38,7 +38,7 @@ export async function list(
   const entries = files.map((file) => describeScenario(file, systems, env));
   if (json === true) {
     printJson(shell, {
-      lessons: lessons.map((lesson) => describeLesson(lesson, lessons)),
+      lessons: lessons.map(({ file, shows }) => ({ file, shows })),
       lectures,
       scenarios: entries,
     });
@@ -50,11 +50,6 @@ export async function list(
   for (const entry of entries) out.write(`${entryText(escapeDeep(entry), layout)}\n`);
   if (entries.length === 0) out.write(`There is no scenario (*.yaml) in ${dir}.\n`);
   return EXIT.ok;
-}
-
-/** Programs still get a lesson that another one replaces, as they always did, but can tell it apart. */
-function describeLesson({ file, name, shows }: ListedLesson, all: readonly ListedLesson[]) {
-  return { file, shows, replacedBy: all.find(({ details }) => details.replaces === name)?.file };
 }
 
 interface ListedScenario {

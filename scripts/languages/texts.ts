@@ -39,7 +39,7 @@ export function shippedRuns(): readonly SiteRun[] {
   });
 }
 
-/** The recordings of the course and of the extra lessons. An old lesson that another one replaces is left out. */
+/** The recordings of the course and of the extra lessons. */
 export function listedLessons(runs: readonly SiteRun[]): readonly string[] {
   const lessons = runs.flatMap(({ name, lesson, run: { recording } }) =>
     lesson === null || recording === null ? [] : { name: basename(name), details: lesson.details, recording },

@@ -94,6 +94,14 @@ export const MOVES: Readonly<Partial<Record<string, ProgressMove>>> = {
     keepsAttempts: true,
     isComplete: true,
   },
+  '5d8b189cedd35ede': {
+    lesson: '07-no-answer-is-not-a-no',
+    from: '10c439c90ade56ce',
+    steps: [0, 1, 2, 3, 4],
+    reworded: {},
+    keepsAttempts: true,
+    isComplete: true,
+  },
   '10c439c90ade56ce': {
     lesson: '07-no-answer-is-not-a-no',
     from: 'b2224bc4b4d75763',

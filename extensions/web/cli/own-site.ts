@@ -1,6 +1,6 @@
 /** The site of a user's folder: a page for each lesson and scenario, and its README as the start page. */
 
-import { basename, posix } from 'node:path';
+import { basename } from 'node:path';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { findCode, findProjectCode } from '../../../loader/code.ts';
 import { addOwnSystems } from '../../../loader/own-systems.ts';
@@ -45,8 +45,7 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
   const { pages, files, reached } = followLinks(start, context, (name) => runs.has(name));
   const name = basename(resolveUserPath(named, env));
   const home = pages.get(start ?? '') ?? { title: name, html: `<h1>${escapeHtml(name)}</h1>` };
-  const replaced = new Set([...runs].flatMap(findReplaced));
-  const contents = buildContents([...runs].filter(([name]) => !reached.has(name) && !replaced.has(name)));
+  const contents = buildContents([...runs].filter(([name]) => !reached.has(name)));
   const lists = `<div class="own-lists"></div>${jsonScriptTag(contents, 'own-contents')}`;
   // The language menu links to this page.
   const manual = docPages(PROJECT).filter((page) => page.name === 'docs/how-to/translate');
@@ -70,12 +69,6 @@ const text = (path: string, { title, html }: { readonly title: string; readonly 
 function toAssignment([name, { run }]: readonly [string, SiteRun]): AssignedScenario {
   if (run.recording === null) return { scenario: run.scenario, seed: null, overrides: [] };
   return readRecording(new TextEncoder().encode(run.recording), name);
-}
-
-/** The file of the older lesson that this one replaces. It keeps its page, but is not listed. */
-function findReplaced([name, { lesson }]: readonly [string, SiteRun]): readonly string[] {
-  const older = lesson?.details.replaces;
-  return older === undefined ? [] : [posix.join(posix.dirname(name), `${older}.recording`)];
 }
 
 /** Lessons with a number come first, in its order. */

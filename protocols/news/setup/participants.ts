@@ -43,7 +43,6 @@ export const DEPLOYMENT_SETTINGS = settings({
     .max(10_000)
     .optional()
     .describe('Number of services (named commission1, commission2, …), each a group of replicas. Default: 2.'),
-  commissions: z.int().min(1).max(10_000).optional().describe('The former name of `services`, which overrides it.'),
   replicas: z.int().min(1).max(1_000).default(3).describe('Number of replicas of each service.'),
   standby: z
     .boolean()
@@ -186,8 +185,7 @@ function chooseSubscriptions(areas: readonly string[], first: number, count: num
 }
 
 function planServices(set: DeploymentSettings, named: readonly Participant[]): ServicePlacement[] {
-  if (named.length > 0) checkNumber('services', set.services, named);
-  return planPlacements('commissions', named, set.services ?? set.commissions, 2).map(({ name, host }, i) => {
+  return planPlacements('services', named, set.services, 2).map(({ name, host }, i) => {
     const { replicas = set.replicas } = (named[i]?.settings ?? {}) as z.output<typeof PARTICIPANTS.node>;
     const hosts = typeof replicas === 'number' ? times(replicas, () => host) : replicas;
     return { name, host, replicas: hosts.map((own, n) => ({ name: replicaName(name, n + 1), host: own })) };
@@ -207,15 +205,17 @@ function planDatabases({ standby }: DeploymentSettings, named: readonly Particip
   return (standby === true ? ['database', 'standby'] : ['database']).map((name) => ({ name, host: null }));
 }
 
+const NAME_PREFIXES = { agents: 'agent', services: 'commission' } as const;
+
 /** Those that the scenario names, or else as many as `config` says: agent1, agent2, … */
 function planPlacements(
-  key: 'agents' | 'commissions',
+  key: keyof typeof NAME_PREFIXES,
   named: readonly Participant[],
   number: number | undefined,
   defaultCount: number,
 ): Placement[] {
   if (named.length === 0)
-    return times(number ?? defaultCount, (i) => ({ name: `${key.slice(0, -1)}${i + 1}`, host: null }));
+    return times(number ?? defaultCount, (i) => ({ name: `${NAME_PREFIXES[key]}${i + 1}`, host: null }));
   checkNumber(key, number, named);
   return named.map(toPlacement);
 }

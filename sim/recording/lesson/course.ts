@@ -17,8 +17,6 @@ export interface LessonDetails {
   readonly minutes?: number | undefined;
   /** The run plays up to the first step when the lesson opens. */
   readonly autoplay?: boolean | undefined;
-  /** The name of an older lesson. Lists leave that one out. */
-  readonly replaces?: string | undefined;
   readonly next?: NextLesson | undefined;
   readonly exercise?: Exercise | undefined;
 }
@@ -61,23 +59,17 @@ export interface ExerciseSetting {
   readonly given?: SettingValue | undefined;
 }
 
-interface NamedLesson {
-  /** The name of its file, without `.recording`. */
-  readonly name: string;
-  readonly details: LessonDetails;
-}
-
 /**
  * Sorts lessons for a list.
- * @returns the lessons with a number, in order, each as a list of its parts; and the others that no
- * lesson replaces.
+ * @returns the lessons with a number, in order, each as a list of its parts; and the others.
  */
-export function arrangeCourse<T extends NamedLesson>(lessons: readonly T[]): { course: T[][]; extras: T[] } {
-  const replaced = new Set(lessons.map(({ details }) => details.replaces));
+export function arrangeCourse<T extends { readonly details: LessonDetails }>(
+  lessons: readonly T[],
+): { course: T[][]; extras: T[] } {
   const numbers = [...new Set(lessons.flatMap(({ details }) => details.number ?? []))].sort((a, b) => a - b);
   const byPart = (a: T, b: T) => (a.details.part ?? 1) - (b.details.part ?? 1);
   return {
     course: numbers.map((number) => lessons.filter(({ details }) => details.number === number).sort(byPart)),
-    extras: lessons.filter(({ name, details }) => details.number === undefined && !replaced.has(name)),
+    extras: lessons.filter(({ details }) => details.number === undefined),
   };
 }

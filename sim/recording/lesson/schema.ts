@@ -157,7 +157,6 @@ export const zDetails: z.ZodType<LessonDetails> = z.strictObject({
   part: positive.optional(),
   minutes: positive.optional(),
   autoplay: z.boolean().optional(),
-  replaces: name.optional(),
   next: z.strictObject({ name, title: text }).optional(),
   exercise: exercise.optional(),
 });

@@ -101,12 +101,3 @@ describe('a list of lessons', () => {
     );
   });
 });
-
-test('a replaced lesson leaves the list, and the JSON says what replaces it', async () => {
-  const env = envIn('replaced');
-  await writeCourse(env.INIT_CWD, { 'lessons/newer': draft('replaces: extra') });
-  const { out } = await sim(['list', '.'], { env });
-  expect([out.includes('newer'), out.includes('extra')]).toEqual([true, false]);
-  const { lessons } = JSON.parse((await sim(['list', '.', '--json'], { env })).out);
-  expect(lessons[0]).toMatchObject({ file: 'lessons/extra.recording', replacedBy: 'lessons/newer.recording' });
-});

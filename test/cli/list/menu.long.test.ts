@@ -57,7 +57,7 @@ describe('the menu that opens without arguments', () => {
   });
 
   test('takes the name of a lesson', async () => {
-    expect((await onTerminal(['a-key-finds-its-peer'])).out).toContain('No server');
+    expect((await onTerminal(['01-a-key-finds-its-peer'])).out).toContain('No server');
   });
 
   test('quits at an empty line', async () => {

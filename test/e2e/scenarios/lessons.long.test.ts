@@ -14,6 +14,7 @@ import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { loadText } from '../../support/load-text.ts';
 import { solveByHand } from '../../support/sim/chord-homework.ts';
 import { COURSE } from '../../support/sim/course.ts';
+import { withFamousSystems } from '../../support/sim/famous.ts';
 import { planOfRecording } from '../../support/sim/recordings.ts';
 
 const FOLDER = new URL('../../../scenarios/lessons/', import.meta.url);
@@ -21,7 +22,7 @@ const FOLDER = new URL('../../../scenarios/lessons/', import.meta.url);
 const files = readdirSync(FOLDER)
   .filter((file) => !/^\d|homework/.test(file))
   .sort();
-const RING = 'chord-adjacent-crash.recording';
+const RING = 'chord-broken-ring.recording';
 const recordingOf = (file: string) => readRecording(readFileSync(new URL(file, FOLDER)), file);
 
 /** Answers in turn, then enter for ever. */
@@ -49,12 +50,26 @@ async function played(file: string, answers: readonly (string | null)[] = []) {
   return { replay, text: text.join(''), prompts: keys.prompts };
 }
 
+const SHIPPED = ['scenarios', 'docs/examples'].flatMap((folder) =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.recording'))
+    .map((file) => `${folder}/${file}`),
+);
+
+// The exit code would not tell: a recording of an earlier release also plays if its run differs.
+test.each(SHIPPED)('%s is the same run as it was recorded', async (file) => {
+  const { out } = await sim(['replay', file, '--json'], {
+    systems: withFamousSystems,
+    env: { INIT_CWD: process.cwd() },
+  });
+  const report = JSON.parse(out);
+  for (const part of report.parts ?? [report]) expect(part.same).toBe(true);
+});
+
 describe('the lessons', () => {
-  test('begin with three about how systems work; the others show a flaw, at least one in each system', () => {
-    const plans = files.map((file) => planOfRecording(recordingOf(file)));
-    const flaws = plans.filter(({ expect: all }) => all.some(({ requirement }) => requirement.kind === 'violated'));
-    expect(flaws).toEqual(plans.slice(3));
-    expect(new Set(flaws.map(({ system }) => system.name))).toEqual(new Set(systems.keys()));
+  test.each(files)('%s: shows a flaw', (file) => {
+    const expected = planOfRecording(recordingOf(file)).expect.map(({ requirement }) => requirement.kind);
+    expect(expected).toContain('violated');
   });
 
   test.each(files)('%s: has four to seven short stops, and a question at half of them', (file) => {

@@ -252,7 +252,7 @@ describe('a replay', () => {
 });
 
 test('a jump is checked against the recording, also if the session ends before its frame', () => {
-  const recording = readRecording(readFileSync('scenarios/lessons/chord-adjacent-crash.recording'), 'a.recording');
+  const recording = readRecording(readFileSync('scenarios/lessons/03-two-neighbours-crash.recording'), 'a.recording');
   const { plan, scenario } = planFromText(recording.scenario.text, recording.scenario.file);
   const { session } = openDashboard(plan, { scenario, recordings: teaching(recording, scenario) });
   session.act({ kind: 'goToEvent', event: 500 });

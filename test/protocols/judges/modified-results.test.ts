@@ -31,7 +31,7 @@ const FROM_NEWS = { retries: 0, by: null };
 
 const ADD_SONG = '{ at: 10s, addResource: { node: holder, resource: song } }';
 const PUBLISH = '{ at: 3s, publish: { node: reader, area: art, text: hello } }';
-const read = (atS: number) => `{ at: ${atS}s, read: { node: reader, area: art, ${more} } }`;
+const read = (atS: number, more = '') => `{ at: ${atS}s, read: { node: reader, area: art, ${more} } }`;
 const search = (name: string, atS: number, resource = 'song') =>
   `{ at: ${atS}s, ${name}: { node: seeker, resource: ${resource} } }`;
 const SHARERS = 'participants: { seeker: { files: [a] }, holder: { files: [b] } }';

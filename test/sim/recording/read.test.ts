@@ -229,8 +229,8 @@ describe('in a draft,', () => {
     ['moments: [ text ]', 'moments.0: Invalid input: expected object, received string'],
     [`moments: [ { bookmark: a, choices: ${CHOICES} } ]`, 'moments.0: expected `ask`, the question for these choices'],
     [
-      'moments: []\nlesson: { replaces: ../a }',
-      'lesson.replaces: expected the name of a lesson in the same folder, without ".recording"',
+      'moments: []\nlesson: { next: { name: ../a, title: A } }',
+      'lesson.next.name: expected the name of a lesson in the same folder, without ".recording"',
     ],
   ])('%s', (lines, expected) => {
     expect(told(lines)).toBe(expected);

@@ -80,5 +80,7 @@ test('each page that has moved leads to one that exists', () => {
     return link === undefined ? [] : posix.join(posix.dirname(name), link);
   });
   expect(targets).not.toEqual([]);
-  expect(targets.filter((target) => !existsSync(`${target}.md`))).toEqual([]);
+  expect(
+    targets.filter((target) => !existsSync(`${target}.md`) && !existsSync(`scenarios/${target}.recording`)),
+  ).toEqual([]);
 });

@@ -54,9 +54,7 @@ test("Peerscope's own site", async () => {
 
   const contents: Contents = dataIn(files.get('index.html'));
   expect(contents.course[0].parts[0].address).toBe('lessons/01-a-key-finds-its-peer.html');
-  // A replaced lesson keeps its page, and is not listed.
-  expect(files.has('lessons/a-peer-joins.html')).toBe(true);
-  expect(`${files.get('index.html')}`).not.toContain('lessons/a-peer-joins.html');
+  expect(files.get('lessons/a-peer-joins.html'), 'a former URL').toContain('id="moved" href="02-a-peer-joins.html"');
   const linked = `${files.get('index.html')}`.matchAll(/"(?:address|background)":"(.*?)"/g);
   expect([...linked].map(([, address]) => address).filter((address) => !files.has(address))).toEqual([]);
   expect(contents.systems.map(({ address }) => address)).toEqual([
@@ -79,9 +77,8 @@ const lesson = (details: string) =>
 test("a user's folder is built, with its lessons in their order, and its mistakes", async () => {
   const lessons = {
     a: '{ title: Extra }',
-    b: '{ title: Second, number: 2, replaces: d }',
+    b: '{ title: Second, number: 2 }',
     c: '{ title: First, number: 1 }',
-    d: '{ title: Replaced }',
   };
   for (const [name, details] of Object.entries(lessons)) {
     writeFiles(folder, { [`r&d/${name}.recording`]: lesson(details) });

@@ -1,13 +1,12 @@
 import { expect, test } from 'vitest';
 import { arrangeCourse } from '../../../../sim/recording/lesson/course.ts';
 
-test('a course has its lessons and their parts in order, and the others that none replaces', () => {
+test('a course has its lessons and their parts in order, and then the others', () => {
   const all = {
-    late: { number: 10, replaces: 'old' },
+    late: { number: 10 },
     third: { number: 2, part: 3 },
     second: { number: 2, part: 2 },
     first: { number: 2 },
-    old: {},
     extra: {},
     'part one': { number: 3, part: 1 },
     'no part': { number: 3 },

@@ -251,7 +251,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
   });
 
   it('asks in a lesson with letters on the peers', async () => {
-    await show('scenarios/lessons/a-key-finds-its-peer.recording');
+    await show('scenarios/lessons/01-a-key-finds-its-peer.recording');
     await button('Step 3').click();
     await page.locator('.chosen').waitFor();
     await page.locator('.letter').first().click();
