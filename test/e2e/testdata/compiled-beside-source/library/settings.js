@@ -1,1 +1,0 @@
-exports.periodMs = 250;

@@ -1,1 +1,0 @@
-export const periodMs: number = 500;

@@ -1,5 +1,0 @@
-import { periodMs } from './library/index.js';
-
-export default function start() {
-  setInterval(() => {}, periodMs);
-}
