@@ -61,7 +61,9 @@ test('hardened supernodes remove a live node if heavy loss never ends, but not w
   expect([text, text.replace(/, calm: \w+/, '')].map(fails)).toEqual([false, true]);
 });
 
-test.each(['150', '179'])('hardened gossip passes seed %s, but not with duplicates later than its slack', (seed) => {
+test('hardened gossip passes a variation, but not with duplicates later than its slack', () => {
+  // About one seed in 400 draws such a duplicate.
+  const seed = '393';
   const text = readFileSync(new URL('./testdata/late-duplicates.yaml', import.meta.url), 'utf8');
   const fails = (text: string) =>
     runScenario(scenarioForSeed(hunted(text), seed, systems), { systems, toTheEnd: true }).failures.length > 0;

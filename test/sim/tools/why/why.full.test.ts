@@ -30,8 +30,8 @@ const CASES: readonly (readonly [file: string, set?: readonly string[], property
   ['test/sim/tools/why/testdata/scenarios/ping.yaml'],
   ['test/sim/tools/why/testdata/scenarios/twice.yaml', ['variant=forgetful']],
   ['docs/examples/kademlia/partition.yaml', ['variant=forgetful']],
-  // A wrong result is rare here, and the run of this version has one.
-  ['docs/examples/kademlia/kademlia.yaml', ['version=0.5.0']],
+  // A bad result is rare here, and the run of this seed has one.
+  ['docs/examples/kademlia/kademlia.yaml', ['seed=2']],
 ];
 
 const folder = temporaryFolder();
