@@ -234,3 +234,13 @@ test('a seek on any timeline starts from a checkpoint nearby, and leaves a log',
     expect(player.log.entries.at(-1)?.event).toBe(event);
   }
 });
+
+it.each([2 ** 32 + 20, Infinity])('a seek to the event %d stops at the end of the run', (event) => {
+  const player = playerOf(GREETINGS);
+  const forward = player.forward.bind(player);
+  // A batch without events would never end the seek.
+  player.forward = (untilUs, limit) => (limit > 0 ? forward(untilUs, limit) : expect.unreachable());
+  player.goToEvent(event);
+  player.finishSeek();
+  expect(player.isAtEnd).toBe(true);
+});

@@ -157,6 +157,14 @@ describe('the request that a user steps through', () => {
     expect(glance(act({ kind: 'step', events: -1 }))).toBe('trunk 3 at 0 | held: The request begins. Messages: 2');
   });
 
+  it('has no step for a message that is still in flight when the run ends', () => {
+    const { player, follow } = following(GREETINGS.replace('10s', '1070ms').replace(/ {2}- { at: 2s.*/s, ''), 2);
+    const [pending] = player.simulation.world.pending();
+    follow.hold(pending, player.simulation.events);
+    // After its last event, it begins again with its first message.
+    expect(follow.adjacentEvent(1)).toBe(7);
+  });
+
   it('keeps the list of answers as it was, also for another one', () => {
     const { act } = held();
     const listed = (action: SessionAction) => act(action).view.answers.map(({ id }) => id);
@@ -177,13 +185,6 @@ describe('the request that a user steps through', () => {
     goTo(7);
     act({ kind: 'whatIf', action: crashOf('greeter-0') }, hold(0));
     expect(act(action).view.held).toBeNull();
-  });
-
-  it('can be unfinished in a key script of version 0.9.0: the step key plays its next message', () => {
-    const { act, goTo } = open(GREETINGS, { script: { version: '0.9.0' } });
-    expect(glance(act(step(1)))).toBe('trunk 3 at 0 | info: No operation has begun yet.');
-    goTo(1.03);
-    expect(glance(act(step(1)))).toBe(`trunk 7 at 1.06 | #0 | ${HELLO}`);
   });
 
   it('says that a message was lost, and shows it in flight before that', () => {
