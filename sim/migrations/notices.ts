@@ -30,3 +30,17 @@ export function describeEarlierScript(release: string | undefined, hasClicks: bo
   const origin = release === undefined ? 'it names no release' : `written for release ${release}`;
   return `${origin}, so its keys and clicks may act differently now. Check the result, then write "version ${THIS_RELEASE}"`;
 }
+
+/**
+ * For the options of `fuzz`. A seed holds for one release, so a pass may not be that of the run that once failed.
+ * @param seed undefined if the test draws many. @param release undefined if the test names none.
+ */
+export function describeEarlierSeed(seed: number | undefined, release: string | undefined): string | null {
+  if (release === undefined)
+    return seed === undefined
+      ? null
+      : 'A "seed" may draw another run in each release: add the "version" in which it failed.';
+  if (!isEarlier(release) && !isEarlier(THIS_RELEASE, release)) return null;
+  const seeds = seed === undefined ? 'each seed' : `seed ${seed}`;
+  return `This is release ${THIS_RELEASE}, so ${seeds} may draw another run than in release ${release}. For a regression test, pass the saved scenario of the failure to simulate.`;
+}

@@ -24,10 +24,6 @@ test('any other exception is a mistake in the property', () => {
   expect(() => start((world) => world.nodes.length).violation('knows')).toThrow("reading 'length'");
 });
 
-test('with version 0.16.0, only null satisfies eachLive', () => {
-  expect(start((world) => eachLive(world, () => {}), { version: '0.16.0' }).violation('knows')).toBe('n0 undefined');
-});
-
 test('a list may have names and functions', () => {
   expect(propertyNames(['progress', { mine: () => true }])).toEqual(['progress', 'mine']);
 });

@@ -69,9 +69,8 @@ test.each([
     { nodes: [2, 4], script: [{ at: '1s', addFile: { node: 'n3', file: 'x' } }] },
     (world) => world.ended().length === 1 || world.nowUs < 2e6,
   ],
-])('each run has the %s of the test, unless it pins an earlier version', async (_, fixed, always) => {
+])('each run has the %s of the test', async (_, fixed, always) => {
   const options = { duration: '3s', config: { t1: '1s', t2: '1s' }, runs: 10, always, ...fixed };
   const system = { ...gossip, name: 'rumors' };
   expect((await runFuzz(system, options, folder)).failure).toBeNull();
-  expect((await runFuzz(system, { ...options, version: '0.16.0' }, folder)).failure).toContain('it does not hold');
 });

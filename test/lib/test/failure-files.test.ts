@@ -27,13 +27,15 @@ test.each([
   expect(list(folder)).toEqual(['ring-2.yaml']);
 });
 
-test("a pass removes the file of an earlier version, but not the user's", async () => {
-  const files = filesOf('old/a.ts', 'ring');
+test("a pass removes the file of its test, but not the user's copy", async () => {
+  const files = filesOf('copy/a.ts', 'ring');
   await fail(files);
-  for (const name of ['ring.yaml', 'ring-kept.yaml'])
-    writeFileSync(join(root, 'old/__failures__', name), '# Found: by the test "ring", with seed 1.\n');
+  writeFileSync(
+    join(root, 'copy/__failures__/ring-kept.yaml'),
+    readFileSync(join(root, 'copy/__failures__/ring.yaml')),
+  );
   files.remove();
-  expect(list('old')).toEqual(['ring-kept.yaml']);
+  expect(list('copy')).toEqual(['ring-kept.yaml']);
 });
 
 describe('without extensions', () => {

@@ -11,7 +11,7 @@ const folder = temporaryFolder();
 
 const RING = {
   ...{ nodes: [5, 10], config: { idBits: 8 }, loss: '1%', faults: ['crash', 'join'], operations: { lookup: '1/s' } },
-  ...{ eventually: ['ideal ring', 'correct results'], within: '2m', version: '0.19.0' },
+  ...{ eventually: ['ideal ring', 'correct results'], within: '2m' },
 };
 
 test('a ring that never finds a key which equals an identifier is stuck, and gets no advice', async () => {
@@ -48,7 +48,7 @@ test('the step in which a crash fires is shown, although earlier transactions lo
       return new Set(texts).size === texts.length;
     });
   const options = {
-    ...{ variant: 'described', nodes: [2, 4], faults: ['partition', 'restart', 'pause'], seed: 12, version: '0.19.0' },
+    ...{ variant: 'described', nodes: [2, 4], faults: ['partition', 'restart', 'pause'], seed: 12 },
     ...{ operations: { publish: '1/s', read: '1/s' }, always: { noneTwice } },
   };
   const message = await findFuzzFailure(news, options, folder);
