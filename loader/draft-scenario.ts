@@ -9,7 +9,7 @@ import { InputError, orNull } from './process/errors.ts';
 import { resolveUserPath } from './process/user.ts';
 import { readScenario } from './read.ts';
 
-/** The path is relative to the lesson. Older drafts have one from the user's folder, so that is tried next. */
+/** The path is relative to the lesson. `--record` writes one from the user's folder, so that is tried next. */
 export function readDraftScenario(
   lesson: string,
   { scenario, overrides }: Recording,

@@ -51,11 +51,7 @@ export function resumeJournal(folder: string, header: JournalHeader, env: Shell[
   for (const [index, name] of newestFirst(resolveUserPath(folder, env)).entries()) {
     const file = portableJoin(folder, name);
     const lines = readJournal(file, env);
-    // Older journals have no code hash. The hunt then relies on repeating one of their runs.
-    const different = differences(
-      { code: header.code, ...(lines.next().value as JournalHeader) },
-      completeHeader(header),
-    );
+    const different = differences({ ...(lines.next().value as JournalHeader) }, completeHeader(header));
     if (different.length === 0) return { earlier: [...lines] as SeedResult[], journal: new Journal(file, env) };
     if (index === 0) reason = [`${file}: cannot be resumed, because it has other runs`, ...different].join('\n  ');
   }

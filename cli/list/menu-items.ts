@@ -21,12 +21,10 @@ export type MenuChoice =
 export interface MenuItem {
   readonly name: string;
   readonly shows: string;
-  /** On its page. An item keeps its number in later versions, wherever it stands. */
-  readonly number: number;
+  /** Its place on the page. The first page has no numbers. */
+  readonly number?: number;
   readonly opens: MenuChoice | MenuPage;
 }
-
-type Unnumbered = Omit<MenuItem, 'number'>;
 
 export interface MenuPage {
   readonly title: string;
@@ -91,23 +89,20 @@ export async function buildMenu({ env, systems }: Shell): Promise<MenuPage> {
   const demos = all.filter(({ name }) => isDemo(name));
   const runs = all.filter((run) => !demos.includes(run));
   const tours = runs.filter(({ name }) => isTour(name));
-  return createPage(
-    'Peerscope simulates distributed systems, injects faults, and explains failures.',
-    {
-      [GROUPS.demos]: demos,
-      'Learn and explore': [course, textbook, famous, start, web],
-      [GROUPS.larger]: runs.filter((run) => !tours.includes(run)),
-      'Tours of the original programs': tours,
-    },
-    [...runs, course, famous, web, textbook, ...demos, start],
-  );
+  const groups = toGroups({
+    [GROUPS.demos]: demos,
+    'Learn and explore': [course, textbook, famous, start, web],
+    [GROUPS.larger]: runs.filter((run) => !tours.includes(run)),
+    'Tours of the original programs': tours,
+  });
+  return { title: 'Peerscope simulates distributed systems, injects faults, and explains failures.', groups };
 }
 
 function buildStarterPage(): MenuPage {
   const items = (Object.keys(STARTERS) as StarterName[]).map(
-    (system): Unnumbered => ({ name: `my-${system}`, shows: STARTERS[system], opens: { kind: 'starter', system } }),
+    (system): MenuItem => ({ name: `my-${system}`, shows: STARTERS[system], opens: { kind: 'starter', system } }),
   );
-  return createPage('Each of these writes a short scenario into this folder, for you to edit.', {
+  return createNumberedPage('Each of these writes a short scenario into this folder, for you to edit.', {
     'Starter files': items,
   });
 }
@@ -116,22 +111,22 @@ function buildTextbookPage(env: Shell['env']): MenuPage {
   const folder = resolveUserPath(shippedScenarioPath('textbook', env), env);
   const files = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith('.yaml')) : [];
   const items = files.sort().map((file) => readItem(basename(file, '.yaml'), portableJoin(folder, file), env));
-  return createPage("Each of these scenarios expects the book's answer.", { 'Textbook exercises': items });
+  return createNumberedPage("Each of these scenarios expects the book's answer.", { 'Textbook exercises': items });
 }
 
-function readItem(name: string, path: string, env: Shell['env']): Unnumbered {
+function readItem(name: string, path: string, env: Shell['env']): MenuItem {
   const { title = '' } = parse(readTextAt(path)) as { readonly title?: string };
   return { name, shows: title, opens: { kind: 'scenario', file: shippedScenarioPath(path, env) } };
 }
 
 function buildCoursePage(env: Shell['env']): MenuPage {
   const { course, extras } = orderLessons(listLessons(shippedScenarioPath('.', env), env));
-  const toItem = ({ file, name, shows, isDone }: ListedLesson): Unnumbered => ({
+  const toItem = ({ file, name, shows, isDone }: ListedLesson): MenuItem => ({
     name,
     shows: isDone ? `✓ ${shows}` : shows,
     opens: { kind: 'lesson', file },
   });
-  return createPage('A lesson is a run with steps, notes and questions.', {
+  return createNumberedPage('A lesson is a run with steps, notes and questions.', {
     'The course': course.map(toItem),
     'Extra lessons': extras.map(toItem),
   });
@@ -141,16 +136,19 @@ function buildFamousPage(env: Shell['env']): MenuPage {
   const items = [...famousScenarios()]
     .filter(([name]) => name.split('/').length === 2)
     .map(([name, path]) => readItem(name.replace('famous/', ''), path, env));
-  return createPage('Each of these went wrong in a real system or a well-known protocol.', { 'Famous bugs': items });
+  return createNumberedPage('Each of these went wrong in a real system or a well-known protocol.', {
+    'Famous bugs': items,
+  });
 }
 
-/** @param numbered all items, in the order of their numbers. */
-function createPage(
-  title: string,
-  groups: Readonly<Record<string, readonly Unnumbered[]>>,
-  numbered = Object.values(groups).flat(),
-): MenuPage {
-  const addNumber = (item: Unnumbered) => ({ ...item, number: numbered.indexOf(item) + 1 });
-  const all = Object.entries(groups).map(([name, items]) => ({ title: name, items: items.map(addNumber) }));
-  return { title, groups: all.filter(({ items }) => items.length > 0) };
+type Groups = Readonly<Record<string, readonly MenuItem[]>>;
+
+function createNumberedPage(title: string, groups: Groups): MenuPage {
+  const all = Object.values(groups).flat();
+  const addNumber = (item: MenuItem) => ({ ...item, number: all.indexOf(item) + 1 });
+  return { title, groups: toGroups(groups).map((group) => ({ ...group, items: group.items.map(addNumber) })) };
+}
+
+function toGroups(groups: Groups): MenuPage['groups'] {
+  return Object.entries(groups).flatMap(([title, items]) => (items.length > 0 ? { title, items } : []));
 }

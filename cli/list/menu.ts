@@ -49,7 +49,6 @@ function listRows(page: MenuPage): readonly Row[] {
   return page.groups.flatMap(({ title, items }) =>
     items.map((item) => ({
       ...item,
-      number: showsNumbers(page) ? item.number : undefined,
       group: title,
       name: escapeLine(item.name),
       shows: escapeLine(item.shows),
@@ -106,8 +105,7 @@ async function askForItem(page: MenuPage, enterDoes: string, { terminal, err, en
 
 const listItems = ({ groups }: MenuPage) => groups.flatMap(({ items }) => items);
 
-/** Numbers that are out of order are hidden, but can still be typed. */
-const showsNumbers = (page: MenuPage) => listItems(page).every(({ number }, index) => number === index + 1);
+const showsNumbers = (page: MenuPage) => listItems(page).some(({ number }) => number !== undefined);
 
 /** A number of the page, a name on any page, or any scenario. @throws InputError if it is none of them. */
 function parseChoice(input: string, page: MenuPage, env: Shell['env']): MenuItem['opens'] {

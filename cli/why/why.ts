@@ -14,7 +14,6 @@ export async function why(
   shell: Shell,
 ): Promise<ExitCode> {
   const found = explanationToJson(await showExplanation(resolveLesson(file, shell.env), what, options, shell));
-  // `cure` is the earlier name of `fix`.
-  if (options.json === true) printResult(shell, { ...found, cure: found.fix });
+  if (options.json === true) printResult(shell, found);
   return found.invalid ? EXIT.expectationFailed : EXIT.ok;
 }

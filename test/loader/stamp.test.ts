@@ -20,9 +20,8 @@ async function report(text: string, ...options: readonly string[]) {
 }
 
 test('a finding names the version, and the fingerprint of its report', async () => {
-  const { run, warnings } = await report(STAMPED);
+  const { run } = await report(STAMPED);
   expect(STAMPED).toContain(`version ${packageJson.version}, seed 1, fingerprint ${run.fingerprint}`);
-  expect(warnings).toEqual([]);
 });
 
 test.each([
@@ -39,8 +38,8 @@ test('without time for a run, it names only the version', () => {
 
 test.each([
   ['another run of this version', OTHER_RUN, /differs.*has changed/],
-  ['another run after an upgrade', asOlder(OTHER_RUN), /differs.*--set version=0\.5\.0/],
-  ['the same run, which passes after an upgrade', asOlder(STAMPED), /failed with.*--set version=0\.5\.0/],
+  ['another run after an upgrade', asOlder(OTHER_RUN), /differs from the finding of version 0\.5\.0/],
+  ['the same run, which passes after an upgrade', asOlder(STAMPED), /failed with version 0\.5\.0/],
 ])('the report warns of %s', async (_, text, warning) => {
   expect((await report(text)).warnings).toEqual([expect.stringMatching(warning)]);
 });

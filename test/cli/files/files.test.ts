@@ -111,7 +111,7 @@ describe('an output', () => {
   it("of the dashboard goes to the user's folder", async () => {
     writeFileSync(at('keys'), 'at 1s\nspace\nn\nx\nc\nw\nctrl+u\ntype branch.yaml\nenter\nq\n');
     expect((await run('few.yaml', '--keys', 'keys', '--cast', 'a.cast')).code).toBe(0);
-    expect(textOf('branch.yaml')).toMatch(/after-event: \d+, crash: greeter/);
+    expect(textOf('branch.yaml')).toMatch(/after-event: \d+, at: 1s, keep-time: true, crash: greeter/);
     expect(textOf('a.cast')).toMatch(/^\{"version":2,/);
   });
 });

@@ -76,12 +76,10 @@ describe('a journal', () => {
     expect(() => resumeJournal(out, {}, {})).toThrow(/engine: found "0\.0\.1", expected "\d+\.\d+\.\d+"/);
   });
 
-  test('of other code is refused, with both hashes; one that names no code is not', () => {
-    const [named, unnamed] = ['code', 'no-code'].map((name) => join(folder, name));
+  test('of other code is refused, with both hashes', () => {
+    const named = join(folder, 'code');
     createJournal(named, { code: 'aaa' }, {});
     expect(() => resumeJournal(named, { code: 'bbb' }, {})).toThrow('code: found "aaa", expected "bbb"');
-    const { file } = createJournal(unnamed, {}, {}).journal;
-    expect(resumeJournal(unnamed, { code: 'bbb' }, {}).journal.file).toBe(file);
   });
 
   test('with a damaged line in its middle is refused, with the line', () => {

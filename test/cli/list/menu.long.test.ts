@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { menu } from '../../../cli/list/menu.ts';
-import { buildMenu } from '../../../cli/list/menu-items.ts';
 import { runProgram } from '../../../cli/program.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { withColourNames } from '../../support/cli/colours.ts';
@@ -32,9 +31,9 @@ describe('the menu that opens without arguments', () => {
     inShell((shell) => runProgram(start, answering(shell, answers, rows)), setting);
 
   test.each([
-    [['4'], /scenarios\/chord-churn\.yaml: chord/],
+    [['chord-churn'], /scenarios\/chord-churn\.yaml: chord/],
     [['course', '11'], /One ring becomes two/],
-    [['famous', '', '12', '3'], /paid-twice\.yaml: payments/],
+    [['famous', '', 'famous', '3'], /paid-twice\.yaml: payments/],
     [['paid-twice'], /paid-twice\.yaml: payments/],
   ])('on a terminal, %j starts a run', async (answers, beginning) => {
     const { out } = await onTerminal(answers);
@@ -110,23 +109,12 @@ what else: expected a name from the menu, or the name of a scenario
 `);
 });
 
-test('each menu item keeps the number that selected it in version 0.9.0, although numbers are not shown', async () => {
-  const { result } = await withShell(buildMenu, { env, systems });
-  const items = result.groups.flatMap((group) => group.items).sort((a, b) => a.number - b.number);
-  expect(items.slice(0, 19).map(({ name }) => name)).toEqual(
-    `originals/supernode supernode-crossed-answers originals/chord chord-churn originals/superpeer superpeer-search
-    originals/news news-day originals/gossip gossip-spread course famous web textbook
-    demo/supernode demo/chord demo/superpeer demo/news demo/gossip`.split(/\s+/),
-  );
-});
-
 const DOWN = '\u001b[B';
 
 test.each([
   ['\r', 'demo/supernode'],
   [`${DOWN}\r`, 'demo/chord'],
-  ['3\r', 'originals/chord'],
-  ['4\r', 'chord-churn'],
+  ['chord-churn\r', 'chord-churn'],
   ['fingers join\r', 'textbook/chord-join'],
   [`${DOWN.repeat(6)}\r\r`, 'textbook/chord-crash'],
   ['chord-ring\r', 'chord-ring'],

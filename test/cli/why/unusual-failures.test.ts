@@ -94,8 +94,8 @@ script: { at: 2s, write: { node: 0, value: 7 } }
   test.each(['expect: { linearizable: always }', ''])('gets no smaller quorum as a fix: %s', async (expected) => {
     const file = join(folder, 'split.yaml');
     writeFileSync(file, SPLIT + expected);
-    const { cure, sentences } = JSON.parse((await sim(['why', file, '0', '--json'], { systems })).out);
-    expect(cure).toEqual([]);
+    const { fix, sentences } = JSON.parse((await sim(['why', file, '0', '--json'], { systems })).out);
+    expect(fix).toEqual([]);
     expect(sentences).toContain('No fix: traits.halfIsEnough=true avoids this failure, but violates "linearizable".');
   });
 });
@@ -113,5 +113,5 @@ test('the JSON has the setting that fixes a bug', async () => {
   const file = join(folder, 'spare.yaml');
   writeFileSync(file, 'system: spare\nduration: 3s\nfaults: { at: 1s, crash: 0 }\nexpect: { served: always }\n');
   const { out } = await sim(['why', file, '--json'], { systems: new Map([['spare', system]]) });
-  expect(JSON.parse(out).cure).toEqual(['traits.hasSpare=true']);
+  expect(JSON.parse(out).fix).toEqual(['traits.hasSpare=true']);
 });

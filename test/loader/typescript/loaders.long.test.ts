@@ -1,9 +1,9 @@
-// The loader of a user's own systems, and what stored runs of earlier versions need of it.
+// The loader of a user's own systems.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { simProcess } from '../../support/cli/as-process.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
@@ -40,23 +40,5 @@ test.each([
   expect(await simProcess(['schema', '--systems', main])).toMatchObject({
     code: 2,
     err: expect.stringMatching(message),
-  });
-});
-
-describe('a recording of 0.15.0', () => {
-  const stored = join(import.meta.dirname, 'testdata/lost-values');
-
-  test('replays with unchanged code', async () => {
-    const args = ['replay', 'old.recording', '--systems', 'system.ts', '--no-tui'];
-    const { code, out, err } = await simProcess(args, undefined, '', stored);
-    expect(code, out + err).toBe(0);
-    expect(out + err).not.toMatch(/has\s+changed/);
-  });
-
-  test('is not the run of today, which has the values of the namespace and of the JSON file', async () => {
-    const args = ['run.yaml', '--systems', 'system.ts', '--json'];
-    const { out } = await simProcess(args, undefined, '', stored);
-    // The start, and the timers at 2, 5 and 8 s.
-    expect(JSON.parse(out).run.events).toBe(4);
   });
 });
