@@ -156,17 +156,13 @@ export class Pacer {
     const hasRequest = () => isFree && simulation.begun > begun;
     const hasFault = () => simulation.lastDisturbanceUs !== lastDisturbanceUs;
     const isOver = () => hasRequest() || hasFault() || isTimeUp();
-    this.playIdle(ms, isOver, isTimeUp);
+    this.fastForward(ms, isOver);
     if (hasRequest() || hasFault()) this.hideSteps();
     if (hasRequest() ? follower.showNewest()?.endUs !== null : hasFault()) this.dwellMs = DWELL_MS;
   }
 
-  protected playIdle(ms: number, isOver: () => boolean, _isTimeUp: IsTimeUp): void {
-    this.fastForward(ms, isOver);
-  }
-
   /** Plays up to the next event of a request. @returns the real time that is left. */
-  protected playRequest(request: OperationRecord, ms: number, isTimeUp: IsTimeUp): number {
+  private playRequest(request: OperationRecord, ms: number, isTimeUp: IsTimeUp): number {
     const { log } = this.player;
     const isOver = () => log.entries.at(-1)?.operation === request.id || !this.isPending(request) || isTimeUp();
     const flight = this.findNextArrival(request);
@@ -204,7 +200,7 @@ export class Pacer {
   }
 
   /** @returns the real time that is left. */
-  protected fastForward(ms: number, isOver: () => boolean): number {
+  private fastForward(ms: number, isOver: () => boolean): number {
     const { simulation } = this.player;
     const usPerMs = this.idleUsPerMs;
     const untilUs = simulation.nowUs + Math.ceil(ms * usPerMs);

@@ -18,20 +18,17 @@ const greet = (peer: string): SessionAction => ({
   arguments: { target: 0 },
 });
 
-it.runIf(isLong).each([
-  ['0.16.0', 1],
-  ['0.15.0', 10],
-])('after 4,500 operations, the search for a wrong result under a key script of %s ends at %i s', (version, second) => {
+it.runIf(isLong)('a wrong result is still found and explained after 4,500 further operations', () => {
   const failing = 'script: [{ at: 1s, crash: greeter-2 }, { at: 1s, greet: { node: greeter-0, target: 2 } }]';
   const busy = 'workload: { greet: { rate: 900/s, from: 2s, until: 7s, by: greeter-0, target: 1 } }';
-  const { session, clock, act, state } = open(`${QUIET}${failing}\n${busy}\n`, { script: { version } });
+  const { session, clock, act, state } = open(`${QUIET}${failing}\n${busy}\n`);
   for (const action of [{ kind: 'goTo', timeUs: 10e6 }, { kind: 'goToEvent', event: 0 }, marker(1, 'wrong')] as const) {
     act(action);
     clock.passUntil(() => !session.driver.isBusy);
   }
-  expect(Math.floor(state().view.nowUs / 1e6)).toBe(second);
+  expect(Math.floor(state().view.nowUs / 1e6)).toBe(1);
   act({ kind: 'goTo', timeUs: 10e6 }, { kind: 'why' });
-  expect(Math.floor(state().view.nowUs / 1e6)).toBe(second);
+  expect(Math.floor(state().view.nowUs / 1e6)).toBe(1);
 });
 
 describe('a run that plays', () => {
@@ -295,18 +292,13 @@ describe('a visit of an author', () => {
 });
 
 describe('the end of a session', () => {
-  it.each([
-    ['of the branch on the screen', undefined, { name: 'branch 1', events: 13, injections: 1 }],
-    ['of the trunk for an old key script', { version: '0.10.0' }, { name: 'trunk', events: 17, injections: 0 }],
-  ])('returns to the furthest event %s, and draws no more', (_, script, expected) => {
-    const { session, clock, act, goTo } = open(GREETINGS, { script });
+  it('returns to the furthest event of the branch on the screen, and draws no more', () => {
+    const { session, clock, act, goTo } = open(GREETINGS);
     goTo(4.5);
     goTo(2.5);
     act(CRASH, PLAY);
     const { simulation, reported, ...rest } = session.finish('stopped');
-    expect({ name: reported.name, events: simulation.events, injections: simulation.injections.length }).toEqual(
-      expected,
-    );
+    expect([reported.name, simulation.events, simulation.injections.length]).toEqual(['branch 1', 13, 1]);
     expect(clock.isIdle).toBe(true);
     expect(rest).toEqual({
       unreported: [],

@@ -1,24 +1,17 @@
 /** Acting by hand in the tour of supernodes: prompts, completion, clicks, and the end of a branch. */
 import { expect, test } from 'vitest';
 import { parseMouseReports } from '../../tui/keys/mouse.ts';
-import { parseScript } from '../../tui/keys/script.ts';
 import { keysOf } from '../support/ui/dashboard.ts';
 import { at, finishExplaining } from '../support/ui/open-scenario.ts';
 import { openTour } from './lecture.ts';
 
 const CRASH = ['x', 'c', '3', 'enter'];
 
-test.each([
-  ['version 0.7.0', 9.5e6, 40e6],
-  ['# an old script', 8e6, 15e6],
-])(
-  'in a key script that begins with "%s", a crash injected at 9.5 s happens at %i us, and the run ends at %i us',
-  (script, nowUs, durationUs) => {
-    const { press, view } = openTour('supernode', [], { script: parseScript(script, 'keys.txt').script });
-    press(...at('9.5s'), ...CRASH);
-    expect(view()).toMatchObject({ nowUs, about: { durationUs } });
-  },
-);
+test('a crash that is injected at 9.5 s happens then, and the run goes on to 40 s', () => {
+  const { press, view } = openTour('supernode');
+  press(...at('9.5s'), ...CRASH);
+  expect(view()).toMatchObject({ nowUs: 9.5e6, about: { durationUs: 40e6 } });
+});
 
 test('after the tour, seven keys search for another file at another node, in about a second for each hop', () => {
   const { play, headline } = openTour('supernode');

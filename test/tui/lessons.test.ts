@@ -65,19 +65,11 @@ describe('a lesson', () => {
     expect(dashboard.ui).toMatchObject({ main: 'log', focus: 'lesson' });
   });
 
-  it('opens a panel that a step names as before 0.11.0', () => {
-    const lesson = toyLesson();
-    const moments = lesson.moments.map((moment) => ({ ...moment, panel: 'answers' }));
-    const { dashboard, press } = openLesson({ ...lesson, moments }, { size: SMALL });
-    press('a', 'enter', 'enter');
-    expect(dashboard.ui.main).toBe('requests');
-  });
-
   it('goes to a step by its number, by the prompt, and back', () => {
     const { stopAfter } = attend();
     expect(stopAfter('3')).toBe(3);
     expect(stopAfter('backspace')).toBe(2);
-    expect(stopAfter(...goTo('stop 1'))).toBe(1);
+    expect(stopAfter(...goTo('step 1'))).toBe(1);
   });
 
   it('says that there is no such stop', () => {

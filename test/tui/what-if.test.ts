@@ -113,9 +113,8 @@ describe('a node that has stopped', () => {
   const stop = (system: string, fault: string, name: string, head = '') =>
     `system: ${system}\nduration: 30s\n${head}faults: [ { at: 1s, ${fault}: "${name}" } ]\n`;
   const RING = 'config: { idBits: 5, ids: [3, 11, 19, 27] }\n';
-  const OLD = { script: { version: '0.12.0' } };
-  function pressAfterStop(text: string, name: string, keys: readonly string[], changes = {}) {
-    const run = openScenario(text, changes);
+  function pressAfterStop(text: string, name: string, keys: readonly string[]) {
+    const run = openScenario(text);
     const status = () => run.view().peers.find((peer) => peer.name === name)?.status;
     run.press(...at('10s'));
     const before = status();
@@ -140,21 +139,6 @@ describe('a node that has stopped', () => {
   it.each(['leave', 'crash'])('rejoins the ring by its identifier after a %s', (fault) => {
     const { statuses, view } = pressAfterStop(stop('chord', fault, '19', RING), '19', ['x', 'j', ...type('19')]);
     expect([statuses[1], view().peers.length]).toEqual(['up', 4]);
-  });
-
-  it.each([
-    ['leave', restartKeys('19')],
-    ['crashHost', restartKeys('19')],
-    ['leave', ['x', 'j', ...type('19')]],
-    ['crash', ['x', 'j', ...type('19')]],
-  ])('stays away under a key script of 0.12.0: %s, then %j', (fault, keys) => {
-    const { statuses } = pressAfterStop(stop('chord', fault, '19', RING), '19', keys, OLD);
-    expect(statuses[1]).toBe(statuses[0]);
-  });
-
-  it('is not offered a restart that the version of its scenario ignores', () => {
-    const text = stop('chord', 'leave', '19', `version: 0.12.0\n${RING}`);
-    expect(pressAfterStop(text, '19', restartKeys('19')).dashboard.ui.notice?.text).toBe('19 has left permanently');
   });
 });
 

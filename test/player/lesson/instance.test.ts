@@ -13,7 +13,7 @@ import { systems } from '../../../protocols/registry.ts';
 import { NO_PROGRESS } from '../../../sim/recording/lesson/progress.ts';
 import { parseAnswer, type TypedAnswer } from '../../../sim/recording/lesson/typed-answer.ts';
 import { isLong } from '../../support/long.ts';
-import { HOMEWORK, homework, solveByHand } from '../../support/sim/chord-homework.ts';
+import { homework, solveByHand } from '../../support/sim/chord-homework.ts';
 import { draftOf, LIST, lessonWith } from '../../support/sim/small-lessons.ts';
 
 const listFeedback = (seed: string, answers: Record<string, string[]>) =>
@@ -21,8 +21,7 @@ const listFeedback = (seed: string, answers: Record<string, string[]>) =>
     (stop) => questionAt(homework, { ...NO_PROGRESS, seed, answers }, Number(stop))?.feedback?.kind,
   );
 const [owner] = homework.stops.map(({ answer }) => answer as TypedAnswer);
-const instanceIn = (system: string, answer: TypedAnswer) =>
-  createInstance(answer, '1', { system: systems.get(system) as never, engine: HOMEWORK.engine });
+const instanceIn = (system: string, answer: TypedAnswer) => createInstance(answer, '1', systems.get(system));
 
 describe('the answer of the run', () => {
   test.runIf(isLong)('is that of the definitions, for each seed', () => {

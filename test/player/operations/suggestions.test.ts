@@ -4,11 +4,9 @@ import { keysOf } from '../../support/ui/dashboard.ts';
 import { at, openScenario } from '../../support/ui/open-scenario.ts';
 
 /** Types a request, and then takes the proposals. */
-function askTwice(system: string, line: string, isOldScript = false) {
+function askTwice(system: string, line: string) {
   const files = system === 'chord' ? 'config: { files: { perPeer: 3 } }' : '';
-  const { press, view } = openScenario(`system: ${system}\nduration: 20s\nnodes: 4\n${files}`, {
-    script: isOldScript ? { version: '0.8.0' } : undefined,
-  });
+  const { press, view } = openScenario(`system: ${system}\nduration: 20s\nnodes: 4\n${files}`);
   return [keysOf(line), []].map((keys) => {
     press(...at('+3s'), 'o', 'enter', ...keys, 'enter');
     const { id, issuer, operation } = view().followed;
@@ -33,12 +31,6 @@ test.each([
 
 test('the proposed asker is a client', () => {
   expect(askTwice('supernode', '')[0]).toMatchObject({ asker: 'node-1', operation: { kind: 'find' } });
-});
-
-test('an old key script gets the first process, and a new draw', () => {
-  const [first, second] = askTwice('supernode', '', true);
-  expect(first.asker).toBe('supernode-1');
-  expect(second.operation).not.toEqual(first.operation);
 });
 
 test('a proposal leaves out what the script expects of its own request', () => {

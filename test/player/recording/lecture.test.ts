@@ -169,12 +169,9 @@ describe('the replay of a lecture', () => {
     expect(walkBack(lecture, REWIND, pauses[0]).map(summarize).reverse()).toEqual(pauses.map(summarize));
   });
 
-  it.each([
-    ['0.12.0', ['Predict']],
-    ['0.11.0', []],
-  ])('with a key script of %s, shows the bookmarks %j after a step there and back', (version, titles) => {
-    const { act } = replay(record(TWO_PARTS), REAL_TIME, { script: { version } });
-    expect(act(PLAY, NEXT, BACK).lecture?.bookmarks.map(({ title }) => title)).toEqual(titles);
+  it('shows its bookmarks after a step there and back', () => {
+    const { act } = replay(record(TWO_PARTS), REAL_TIME);
+    expect(act(PLAY, NEXT, BACK).lecture?.bookmarks.map(({ title }) => title)).toEqual(['Predict']);
   });
 
   it('has the same selection whether or not a UI has read its state', () => {
@@ -260,10 +257,8 @@ describe('the notes of a lecture', () => {
     expect(listNotes(listPauses(record([goTo(1.5), ...actions]), PLAY)).join('')).toBe(notes);
   });
 
-  it('are replaced with a notice, and never by a key script before 0.12.0', () => {
+  it('are replaced with a notice', () => {
     expect(teach(GREETINGS).act(a, b).notice?.text).toMatch(/^Replaced/);
-    const recording = record([a, b, one, TO_TRUNK, two], { script: { version: '0.11.0' } });
-    expect(listNotes(listPauses(recording, PLAY))).toEqual(['a', 'b']);
   });
 
   it('can be corrected during a replay, in which any part but the last can be deleted', () => {
@@ -300,13 +295,6 @@ describe('a recording', () => {
 
   it('is no lecture if the user has only watched', () => {
     expect(record([goTo(5)]).lecture).toBeUndefined();
-  });
-
-  it('of a key script before 0.11.0 has one branch, and the session names the others', () => {
-    const { act, session, disk } = teach(GREETINGS, { script: { version: '0.10.0' } });
-    act(...TWO_PARTS);
-    expect(session.finish('stopped').omitted.map(({ name }) => name)).toEqual(['branch 1']);
-    expect(disk.read(FILE).lecture).toBeUndefined();
   });
 });
 

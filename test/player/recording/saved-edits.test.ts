@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { SessionAction } from '../../../player/action.ts';
 import { diskWith } from '../../support/ui/memory-disk.ts';
 import { bookmark, crashOf, GREETINGS, loaded, open } from '../open.ts';
-import { recordingOf, replaying, stopAt } from '../recorded.ts';
+import { learning, recordingOf, replaying, stopAt } from '../recorded.ts';
 
 const ACTIONS: Record<string, SessionAction> = {
   note: bookmark('One'),
@@ -14,9 +14,9 @@ const ACTIONS: Record<string, SessionAction> = {
 };
 const parse = (names: string) => names.split(' ').map((name) => ACTIONS[name]);
 
-function openWithDisk(changes = {}) {
+function openWithDisk() {
   const disk = diskWith({ scenario: loaded(GREETINGS).scenario });
-  const opened = open(GREETINGS, { recordings: disk, save: () => true, ...changes });
+  const opened = open(GREETINGS, { recordings: disk, save: () => true });
   opened.goTo(1.5);
   return { disk, ...opened };
 }
@@ -34,7 +34,8 @@ it.each([
 });
 
 it('a recording of one branch does not save the bookmarks of another', () => {
-  const { act } = openWithDisk({ script: { version: '0.10.0' } });
+  // In a lesson, only the branch on the screen is recorded.
+  const { act } = learning(recordingOf([stopAt(8, 1.5, { title: 'A' })]));
   expect(act(...parse('record crash note')).hasUnsavedEdits).toBe(false);
   expect(act(ACTIONS.trunk).hasUnsavedEdits).toBe(true);
 });

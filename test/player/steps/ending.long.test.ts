@@ -183,14 +183,3 @@ test('the heading of the steps names all faults since the last recovery', () => 
   run.inject('c', 'ida');
   expect(readFaults()).toEqual(['ida crashed']);
 });
-
-// The times are those of version 0.10.0.
-test.each([
-  ['supernode', 'c', 'south', 3, 84_000_000],
-  ['chord', 'z', '9', 3, 13_461_913],
-])('in demo/%s, a key script before 0.11.0 keeps its steps after "%s %s"', (system, key, name, steps, expectedUs) => {
-  const run = openClass(readDemo(system), { script: { version: '0.10.0' } });
-  run.inject(key, name);
-  for (let count = 0; count < steps; count++) run.step();
-  expect(run.state().view.nowUs).toBe(expectedUs);
-});

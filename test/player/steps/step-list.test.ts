@@ -126,11 +126,8 @@ test.each([
   expect(sentences).not.toContain('Recovered');
 });
 
-test.each([
-  ['stabilization of an ideal ring', ring(5).replace(/faults.*/, ''), {}],
-  ['a repair in an old key script', ring(5), { script: { version: '0.8.0' } }],
-])('%s is idle time', (_, text, options) => {
-  const { steps, clock } = watch(text, {}, options);
+test('stabilization of an ideal ring is idle time', () => {
+  const { steps, clock } = watch(ring(5).replace(/faults.*/, ''));
   expect(steps).toEqual([]);
   expect(clock.now()).toBeLessThan(7500);
 });
@@ -194,12 +191,10 @@ test('in a large network, steps back from the latest request lead to the request
   expect(run.state().view.followed).toMatchObject({ startUs: 2e6, endUs: nowUs });
 });
 
-test('the list of a large, busy network begins shortly before now, and for an old key script at the start', () => {
+test('the list of a large, busy network begins shortly before now', () => {
   const player = playerOf(`${ring(48).replace(/faults.*/, '')}workload: { lookup: { rate: 5/s } }`, 15e6);
-  const [list, old] = [0, 1].map(() => new StepList(player, () => null, true));
-  old.hasShortHistory = false;
+  const list = new StepList(player, () => null);
   expect(list.firstEvent).toBeGreaterThan(player.simulation.events / 2);
-  expect(old.firstEvent).toBe(player.firstEvent);
 });
 
 test('playing in real time executes no hidden run', () => {

@@ -153,7 +153,6 @@ test.each([
   ['a low screen', [], { size: { columns: 80, rows: 22 } }, false],
   ['the detailed screen', [], { isDetailed: true }, false],
   ['a demonstration', ['pace=demonstration'], {}, false],
-  ['a key script of 0.19.0', [], { script: { version: '0.19.0' } }, false],
 ])('whether there are two panes: %s', (_, overrides, options, hasPanes) => {
   const run = openLargeRing(overrides, options);
   expect([run.view().closeUp !== null, run.screen().includes('Close-up')]).toEqual([hasPanes, hasPanes]);

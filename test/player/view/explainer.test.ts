@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SessionAction } from '../../../player/action.ts';
 import type { EventMarker } from '../../../player/playback/event-markers.ts';
-import type { ScriptVersion } from '../../../player/script-version.ts';
 import { type ExplanationView, questionAt, toExplanationView } from '../../../player/view/explainer.ts';
 import { splitSentences } from '../../../sim/tools/why/question.ts';
 import { isLong } from '../../support/long.ts';
@@ -246,13 +245,13 @@ it('names the contract violation of a system that changes a Set in its state, an
 
 describe('a branch without a cause', () => {
   /** The property is violated only by both crashes together. */
-  function explained(script?: ScriptVersion) {
+  function explained() {
     const text = `${QUIET}faults: [ { at: 1s, crash: greeter-1 }, { at: 2s, crash: greeter-2 } ]
 expect: [ all are up: always ]`;
     const property = loaded(text).plan.system.properties['all are up'];
     const check: typeof property.check = (world) =>
       world.alive(1) || world.alive(2) ? null : { message: 'two are down', processes: [1, 2] };
-    const opened = openWith(text, { properties: { 'all are up': { ...property, check } } }, { script });
+    const opened = openWith(text, { properties: { 'all are up': { ...property, check } } });
     opened.act({ kind: 'goTo', timeUs: 3e6 }, { kind: 'why' });
     const leaveOut = (cause?: number) =>
       /greeter-\d/.exec(opened.act({ kind: 'without', cause }).view.timeline.injections[0].label)?.[0];
@@ -289,11 +288,6 @@ expect: [ all are up: always ]`;
     session.act({ kind: 'why' });
     session.act({ kind: 'without' });
     expect(wait(0).notice?.text).toContain('has not ended yet');
-  });
-
-  it('takes them in order of time under a key script of 0.18.0', () => {
-    const { leaveOut } = explained({ version: '0.18.0' });
-    expect([leaveOut(), leaveOut(), leaveOut()]).toEqual(['greeter-1', 'greeter-2', 'greeter-1']);
   });
 
   it("is the trunk, if the cause is the user's only injection", () => {

@@ -8,7 +8,7 @@ import { at, openScenario } from '../../support/ui/open-scenario.ts';
 
 const { plan, scenario } = loadText(TWO_REQUESTS, { systems: new Map([['counters', counters()]]) });
 
-test.each(['picture', 'answers', 'metrics', 'log'])('the dashboard says "not judged" in the view %s', (view) => {
+test.each(['picture', 'requests', 'metrics', 'log'])('the dashboard says "not judged" in the view %s', (view) => {
   const edits = { overrides: [], seed: undefined };
   const frame = frameText({ plan, scenario, edits, flags: { at: '3s', view } }, { columns: 120, rows: 30 });
   expect(frame).toContain('not judged');

@@ -3,7 +3,6 @@ import { describe, expect } from 'vitest';
 import { buildScene } from '../../../player/picture/scene.ts';
 import { Player } from '../../../player/playback/player.ts';
 import { Narrator } from '../../../player/steps/narrator.ts';
-import { RECORDED_RECOVERIES } from '../../../player/steps/recovery-rule.ts';
 import { Scout } from '../../../player/steps/scout.ts';
 import { Follower } from '../../../player/view/follower.ts';
 import { Texts } from '../../../player/view/texts.ts';
@@ -156,7 +155,7 @@ function listFrames({ own, id, end }) {
 function expectStops(plan, { id, start, end, hops }, limit) {
   const scout = new Scout(plan);
   scout.player.forward(plan.durationUs, start - 1 - scout.player.simulation.events);
-  const narrator = new Narrator(scout.player.simulation, RECORDED_RECOVERIES, id, true);
+  const narrator = new Narrator(scout.player.simulation, id);
   while (scout.player.simulation.events < end) narrator.read(scout.advance(plan.durationUs, null));
   const due = hops
     .flatMap(({ from, to, message, handled, failed }) => [

@@ -1,18 +1,7 @@
 /** The view model is kept between frames, and must never be older than the session. */
 import { expect, it } from 'vitest';
-import { BEATS, crashOf, GREETINGS, open } from '../open.ts';
+import { BEATS, open } from '../open.ts';
 import { crashAt, recordingOf, replaying, stopAt } from '../recorded.ts';
-
-it('knows how far the comparison of an old key script has executed both timelines', () => {
-  const { act, goTo } = open(GREETINGS, { script: { version: '0.15.0' } });
-  goTo(2.5);
-  act({ kind: 'whatIf', action: crashOf('greeter-0') });
-  // The first comparison finds all markers; the second one only executes the new branch.
-  act({ kind: 'compare', timeline: 0 }, { kind: 'goTo', timeUs: 5.5e6 });
-  const before = act({ kind: 'whatIf', action: crashOf('greeter-1') }).view.timelines[2];
-  const after = act({ kind: 'compare', timeline: 0 }).view.timelines[2];
-  expect(after.frontier).toBeGreaterThan(before.frontier);
-});
 
 it('shows the losses of a longer time as soon as the run plays faster', () => {
   const { session, state, goTo } = open(BEATS.replace('20ms', '20ms, loss: 100%'));

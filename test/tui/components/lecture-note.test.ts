@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { keysOf } from '../../support/ui/dashboard.ts';
 import { playing } from '../../support/ui/memory-disk.ts';
+import { openLesson, toyLesson } from '../../support/ui/toy.ts';
 import { openTour } from '../lecture.ts';
 
 /** @returns the screen at the teacher's bookmark, and the replay at the same bookmark. */
@@ -33,11 +34,17 @@ test('a long note hides neither the current step nor the question', () => {
 });
 
 test('q warns once if the recording lacks a branch', () => {
-  const { play, screen, dashboard } = openTour('demo/chord', [], { warns: true, script: { version: '0.10.0' } });
-  play('R', 'a', 'enter', 'x', 'c', ...keysOf('52'), 'enter', 't');
-  play('q');
-  expect([dashboard.ui.isQuitting, screen().includes('Not recorded: branch 1')]).toEqual([false, true]);
-  play('q');
+  // In a lesson, only the branch on the screen is recorded.
+  const { press, session, dashboard } = openLesson(toyLesson(), { warns: true });
+  session.act({ kind: 'record', path: 'a', mayReplace: true });
+  session.act({ kind: 'whatIf', action: { kind: 'join', arguments: {}, count: 1 } });
+  session.act({ kind: 'switchTo', timeline: 0 });
+  press('q');
+  expect([dashboard.ui.isQuitting, dashboard.ui.notice?.text]).toEqual([
+    false,
+    expect.stringContaining('Not recorded: branch 1'),
+  ]);
+  press('q');
   expect(dashboard.ui.isQuitting).toBe(true);
 });
 
@@ -63,12 +70,11 @@ test("a presenter's remote leaves a question and returns to it", () => {
 });
 
 test.each([
-  ['6 D y enter', undefined, [1, 0]],
-  ['D y enter', undefined, [2, 0]],
-  ['6 D enter escape D n enter', undefined, [2, 1]],
-  ['6 D y enter', { version: '0.11.0' }, [2, 1]],
-])('after the keys %s of the script %j, the numbers of timelines and bookmarks are %j', (keys, script, counts) => {
-  const { press, view } = openTour('demo/chord', [], { script });
+  ['6 D y enter', [1, 0]],
+  ['D y enter', [2, 0]],
+  ['6 D enter escape D n enter', [2, 1]],
+])('after the keys %s, the numbers of timelines and bookmarks are %j', (keys, counts) => {
+  const { press, view } = openTour('demo/chord');
   press('x', 'c', ...keysOf('52'), 'enter', 'b', 'enter', ...keys.split(' '));
   expect([view().timelines.length, view().bookmarks.length]).toEqual(counts);
 });

@@ -6,7 +6,6 @@ describe('the file of --keys', () => {
     const text = '# a demonstration\nspace\n\nat 1m20s\nx\nwait 500ms\n/\ntype n 3\n#\n';
     expect(parseScript(text, 'keys.txt')).toEqual({
       ok: true,
-      script: { version: '0.0.0', hasClicks: false },
       steps: [
         { kind: 'key', key: 'space' },
         { kind: 'at', timeUs: 80_000_000 },
@@ -47,11 +46,16 @@ describe('the file of --keys', () => {
   });
 });
 
-it('only a script with clicks and no version gets a warning, whose lines end it', () => {
-  const warning = findScriptWarning('space\nclick 3 4', 'keys.txt') ?? '';
-  expect(warning).toMatch(/^keys\.txt:2: /);
-  const lines = warning.match(/version [\d.]+/g) ?? [];
-  expect(lines).toHaveLength(2);
-  for (const text of ['space', ...lines.map((line) => `${line}\nclick 3 4`)])
-    expect(findScriptWarning(text, 'keys.txt')).toBeNull();
+it.each([
+  ['space\nclick 3 4', /^keys\.txt: it names no release/],
+  ['version 0.20.0\nspace', /^keys\.txt: written for release 0\.20\.0/],
+])('the script %j gets a warning, which names the line that ends it', (text, beginning) => {
+  const warning = findScriptWarning(text, 'keys.txt') ?? '';
+  expect(warning).toMatch(beginning);
+  const [line] = /version [\d.]+/.exec(warning) ?? [];
+  expect(findScriptWarning(`${line}\nspace\nclick 3 4`, 'keys.txt')).toBeNull();
+});
+
+it('a script without clicks needs no version', () => {
+  expect(findScriptWarning('space', 'keys.txt')).toBeNull();
 });

@@ -36,7 +36,7 @@ test.each([
 test.each([
   ['the pinned one', [], false, 2],
   ['the latest one, once the first is dismissed', ['escape'], false, 4],
-  ['the latest one in a key script, as in earlier versions', [], true, 4],
+  ['the latest one in a key script', [], true, 4],
 ])('y explains %s', (_, keys, isScripted, second) => {
   const { press, view, dashboard } = playPastBoth({ isScripted });
   press(...keys, 'y');
@@ -82,14 +82,11 @@ test.each([
   },
 );
 
-test.each([
-  ['0.16.0', 'the missed bound, at the end', 10],
-  ['0.15.0', 'the latest wrong result', 4],
-])('after the selected message has arrived, y in a key script of %s explains %s', (version, _, second) => {
+test('after the selected message has arrived, y explains the missed bound, at the end', () => {
   const text = `${SCENARIO}expect: { greetings correct: { at least: 90% } }`;
-  const { press, view, dashboard } = openScenario(text, { size: SMALL, isScripted: true, script: { version } });
+  const { press, view, dashboard } = openScenario(text, { size: SMALL, isScripted: true });
   press(...at('6.05s'), 'm', 'end');
   expect(dashboard.ui.message).not.toBeNull();
   press('y');
-  expect(Math.floor(view().nowUs / 1e6)).toBe(second);
+  expect(Math.floor(view().nowUs / 1e6)).toBe(10);
 });

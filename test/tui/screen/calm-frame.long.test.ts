@@ -39,13 +39,10 @@ describe('what the user opens', () => {
     }
   });
 
-  test.each([
-    [{ version: '0.18.0', hasClicks: true }, true],
-    [{ version: '0.18.0' }, false],
-  ])('has the detailed layout for the script %j: %s', (script, isDetailed) => {
-    const { press, screen } = openScenario('start/chord', { size: SMALL, script });
+  test('keeps the calm layout in a key script', () => {
+    const { press, screen } = openScenario('start/chord', { size: SMALL, isScripted: true });
     press('n');
-    expect(screen().includes('9 Events')).toBe(isDetailed);
+    expect(screen()).not.toContain('9 Events');
   });
 
   test.each([

@@ -11,23 +11,14 @@ const [PAST, AHEAD, RECOVERING, RECOVERED, FAULT] = ['━', '─', '▒', '✓',
 /** Where several marks share a cell, a later one of these wins. Faults of churn are many, so they hide nothing. */
 const RANKS = [PAST, AHEAD, RECOVERING, 'churn', '⚑', '✗', FAULT];
 
-export interface TrackOptions {
-  readonly omitsChurn: boolean;
-  readonly omitsRecoveries?: boolean;
-  /** Of two markers in a cell, the one with the higher rank is shown. A marker with −1 is never shown. */
-  readonly rank?: (glyph: string, isOfChurn: boolean) => number;
-}
-
-const defaultRank = (glyph: string, isOfChurn: boolean) => RANKS.indexOf(isOfChurn ? 'churn' : glyph);
-
 /** What lies ahead is faint. */
-export function drawTrack(view: ViewModel, columns: number, options: TrackOptions): Line {
+export function drawTrack(view: ViewModel, columns: number, { omitsChurn }: { readonly omitsChurn: boolean }): Line {
   const now = findCell(view.nowUs, view, columns);
   const cells = Array.from({ length: columns }, (_, cell): Span => (cell <= now ? accent(PAST) : faint(AHEAD)));
-  const recoveries = options.omitsRecoveries ? [] : listRecoveries(view);
+  const recoveries = listRecoveries(view);
   for (const { fromUs, timeUs } of recoveries)
     cells.fill(warn(RECOVERING), findCell(fromUs, view, columns), findCell(timeUs, view, columns) + 1);
-  drawMarkers(cells, view, options);
+  drawMarkers(cells, view, omitsChurn);
   for (const recovery of recoveries.filter(({ hasRecovered }) => hasRecovered)) {
     // A short recovery ends in the cell of its fault.
     const own = findCell(recovery.timeUs, view, columns);
@@ -44,15 +35,15 @@ function listRecoveries(view: ViewModel): ViewModel['recoveries'] {
   return view.recoveries.filter(({ hasRecovered }) => hasRecovered || !hasChurn);
 }
 
-function drawMarkers(cells: Span[], view: ViewModel, { omitsChurn, rank = defaultRank }: TrackOptions): void {
-  const shownRanks = cells.map(() => 0);
+function drawMarkers(cells: Span[], view: ViewModel, omitsChurn: boolean): void {
+  const shranks = cells.map(() => 0);
   for (const marker of [...view.chapters, ...view.wrongResults]) {
     if (isIdleFault(marker) || (omitsChurn && isChurnFault(marker))) continue;
     const cell = findCell(marker.timeUs, view, cells.length);
     const [glyph, style] = markerSymbol(marker);
-    const ownRank = rank(glyph, isChurnFault(marker));
-    if (ownRank < shownRanks[cell]) continue;
-    shownRanks[cell] = ownRank;
+    const rank = RANKS.indexOf(isChurnFault(marker) ? 'churn' : glyph);
+    if (rank < shranks[cell]) continue;
+    shranks[cell] = rank;
     cells[cell] = styled(glyph, marker.event > view.events ? FAINT : style);
   }
 }

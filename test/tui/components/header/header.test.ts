@@ -68,20 +68,14 @@ test('playing, pausing, stepping, a branch, a recording and a note leave the tra
   );
 });
 
-test.each([undefined, '0.19.0', '0.18.0', '0.8.0'])(
-  'clicks on the ends of the drawn track lead to the ends of the run, with a key script of %s',
-  (version) => {
-    fc.assert(
-      fc.property(anyScreen, anyMoment, (screen, moment) => {
-        const current = toProps(screen, moment);
-        const props = { ...current, ui: { ...current.ui, script: version && { version, hasClicks: true } } };
-        // An old header may have no room for its track.
-        fc.pre(version === undefined || drawRows(props).some((row) => TRACK.test(row)));
-        const { y, first, last } = readTrack(props);
-        const times = [first - 1, first, last, last + 1].map((x) => findTimeAt(props, x, y));
-        expect(times).toEqual([null, 0, screen.durationUs, null]);
-      }),
-      { numRuns: 40 },
-    );
-  },
-);
+test('clicks on the ends of the drawn track lead to the ends of the run', () => {
+  fc.assert(
+    fc.property(anyScreen, anyMoment, (screen, moment) => {
+      const props = toProps(screen, moment);
+      const { y, first, last } = readTrack(props);
+      const times = [first - 1, first, last, last + 1].map((x) => findTimeAt(props, x, y));
+      expect(times).toEqual([null, 0, screen.durationUs, null]);
+    }),
+    { numRuns: 40 },
+  );
+});

@@ -3,11 +3,10 @@ import { drawTrack, findTimeOfCell } from '../../../../tui/components/header/tra
 import { at, openScenario } from '../../../support/ui/open-scenario.ts';
 
 /** Each cell is a second. The service crashes at 10 s, and the agents notice that within a health check. */
-function open(config: string, options = {}) {
+function open(config: string) {
   const run = openScenario(
     `{ system: news, variant: hardened, nodes: 2, duration: 40s, config: { ${config} },
     network: { latency: 10ms }, faults: { at: 10s, crash: commission1 } }`,
-    options,
   );
   const draw = () => drawTrack(run.view(), 40, { omitsChurn: true });
   return { ...run, draw, read: () => draw().map(([glyph]) => glyph) };
@@ -29,13 +28,10 @@ test('a recovery within the cell of its fault is marked beside it', () => {
   expect(read().slice(10, 13).join('')).toBe('▾✓━');
 });
 
-test.each([
-  [undefined, '▾'],
-  [{ version: '0.18.0', hasClicks: true }, '⚑'],
-])('with the key script %o, a fault and a bookmark in one cell show as %s', (script, glyph) => {
-  const { press, session, screen } = open('healthEvery: 8s', { script });
+test('a fault and a bookmark in one cell show as the fault', () => {
+  const { press, session, screen } = open('healthEvery: 8s');
   press(...at('10.01s'));
   session.act({ kind: 'bookmark', text: 'Here' });
   press(...at('30s'));
-  expect(screen().split('\n')[1].match(/[▾⚑]/g)).toEqual([glyph]);
+  expect(screen().split('\n')[1].match(/[▾⚑]/g)).toEqual(['▾']);
 });

@@ -28,12 +28,6 @@ it('names the target of each step, also while it is connecting', () => {
   for (const { to } of view().scene.steps ?? []) expect(ring).toMatch(new RegExp(`${view().texts.name(to)}\\b`));
 });
 
-it('keeps the plain ring for an old key script with clicks', () => {
-  const { press, screen } = openScenario(CRASH, { script: { version: '0.15.0', hasClicks: true } });
-  press(...at('5.001s'));
-  expect(screen()).not.toContain('→n7');
-});
-
 it.each(['iterative', 'recursive'])(
   'draws a message only from its sender, also in an upload with %s routing',
   (routing) => {
