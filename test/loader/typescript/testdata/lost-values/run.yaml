@@ -1,3 +1,0 @@
-system: own
-nodes: 1
-duration: 10s
