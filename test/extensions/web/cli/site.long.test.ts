@@ -116,7 +116,7 @@ test("a user's folder is built, with its lessons in their order, and its mistake
     </html>
     "
   `);
-  expect(textOf('lessons/d.html')).toContain('<title>Replaced');
+  expect(textOf('lessons/a.html')).toContain('<title>Extra');
   expect(readdirSync(join(folder, 'used/docs'))).toEqual(['how-to', 'languages.html']);
   expect(textOf('docs/how-to/translate.html')).toContain('<div id="tools"></div>');
 });
