@@ -2,6 +2,7 @@ import fs, { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import type { HuntOptions } from '../../../cli/commands/failures.ts';
+import { codeHash } from '../../../cli/cores/code-hash.ts';
 import { hunt } from '../../../cli/hunt/hunt.ts';
 import { createJournal } from '../../../cli/hunt/journal.ts';
 import { command } from '../../support/cli/commands.ts';
@@ -128,7 +129,8 @@ describe('before the first thread starts', () => {
   });
 
   test('a resumed hunt repeats the first seed that has a fingerprint', async () => {
-    const { journal } = createJournal('out', { command: 'hunt', scenario: FEW, overrides: [], events: 2_000_000 }, env);
+    const header = { command: 'hunt', code: await codeHash(null), scenario: FEW, overrides: [], events: 2_000_000 };
+    const { journal } = createJournal('out', header, env);
     for (const [seed, fingerprint] of ['', 'another', 'a third'].entries())
       journal.append({ seed, fingerprint, failures: [], events: 1, cutShort: false });
     expect((await sim(['hunt', 'few.yaml', '--resume', '--out', 'out', '--seeds', '1'], { env })).err).toBe(

@@ -24,7 +24,7 @@ describe('quitting', () => {
 const FEW = 'system: greeters\nnodes: 2\nduration: 10s\nexpect: [{ all are up: always }]\n';
 const env = copiedFolder({
   'few.yaml': FEW,
-  branch: 'at 1s\nspace\nn\nx\nc\nq\n',
+  branch: 'at 1s\nspace\nn\nx\nc\nt\nq\n',
 });
 
 describe('the dashboard', () => {
@@ -38,8 +38,8 @@ describe('the dashboard', () => {
     expect(text.slice(text.lastIndexOf('\n\n'))).toMatchInlineSnapshot(`
       "
 
-      This report is of the original run (trunk), without your changes in branch 1:
-        crash greeter-0
+      This report is of the trunk. It does not include:
+        branch 1 (crash greeter-0)
       [exit 0]"
     `);
   });
