@@ -48,6 +48,13 @@ describe('an earlier recording whose run differs', () => {
     expect(earlier.sameUntilUs).toBeLessThanOrEqual(1_500_000);
   });
 
+  test('replays if the recorded contract violation is gone', () => {
+    const { opened, plan } = open({ ...SAME, ended: { ...SAME.ended, how: 'broken' } });
+    const replay = new Replay(opened, plan);
+    replay.play();
+    expect([opened.earlier.release, opened.ended.how, replay.divergence]).toEqual(['0.13.0', 'stopped', null]);
+  });
+
   test('keeps the place of a change that has no effect now, and names it', () => {
     const { opened } = open(withScenario(SAME, `${SCENARIO}faults: [{ at: 1200ms, crash: greeter-1 }]\n`));
     expect(opened.moments[1]).toMatchObject({ label: 'crash (not repeated)', us: 2_000_000 });
