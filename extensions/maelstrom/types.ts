@@ -81,8 +81,6 @@ export interface Problem {
 export interface NodeState {
   readonly hosted: Hosted;
   readonly problem: Problem | null;
-  /** What it wrote that only Maelstrom would refuse; see `schema.ts`. */
-  readonly warnings: readonly string[];
   readonly phase: 'starting' | 'serving' | 'done';
   /** The last lines of stderr while it was starting. */
   readonly startLog: readonly string[];
@@ -113,7 +111,7 @@ export interface JudgeState {
 export interface Types extends ProtocolTypes {
   Config: Config;
   /** What a node keeps across a restart; null at its first start. */
-  Boot: Pick<NodeState, 'clients' | 'keys' | 'messages' | 'inputs' | 'warnings'> | null;
+  Boot: Pick<NodeState, 'clients' | 'keys' | 'messages' | 'inputs'> | null;
   /** Services have other states: check the role first. */
   State: NodeState;
   Message: Message;

@@ -6,15 +6,11 @@ import { countEach, groupBy } from '../../../sim/base/collections.ts';
 import { escapeLine } from '../../../sim/base/escape.ts';
 import { MIN_STREAK } from '../../../sim/engine/measure/progress.ts';
 import { formatDuration, type OperationRecord, type Plan, Simulation } from '../../../sim/index.ts';
-import type { World } from '../../../sim/protocol.ts';
 import { evaluateExpectations } from '../../../sim/report/expectations/assess.ts';
 import { describeRefusal } from '../../../sim/report/warnings/setup.ts';
 import { type StepReader, StepRecorder } from '../../../sim/steps/recorder.ts';
 import type { SeedResult } from '../../../sim/tools/hunt/counterexamples.ts';
 import { type Failure, findFailures } from '../../../sim/tools/runs/failure.ts';
-import { nodesOf } from '../metrics.ts';
-import { formatWarnings } from '../schema.ts';
-import type { Types } from '../types.ts';
 import { explainLimit, hasStoppedNode } from './limit.ts';
 
 export interface RequestCounts {
@@ -47,8 +43,6 @@ export interface CheckedRun {
   readonly lastFailures?: number;
   /** The unavailable APIs that the program has called. Missing if none. */
   readonly refusedApis?: readonly string[];
-  /** What the program wrote that Maelstrom would refuse. Missing if nothing. */
-  readonly warnings?: readonly string[];
 }
 
 /** The last run of a test, with the result of the search. */
@@ -110,7 +104,6 @@ function summarize(simulation: Simulation): CheckedRun {
   const lastSuccess = world.ended().findLastIndex(({ judgement }) => judgement?.verdict === 'ok');
   const lastFailures = lastSuccess < 0 ? 0 : world.ended().length - 1 - lastSuccess;
   const types = Object.keys(plan.system.operations);
-  const warnings = formatWarnings(nodesOf(world as unknown as World<Types>).map(({ state }) => state));
   return {
     seed: plan.seed,
     events,
@@ -121,7 +114,6 @@ function summarize(simulation: Simulation): CheckedRun {
     metrics: plan.system.summary?.(simulation.summary()) ?? {},
     checks,
     ...(lastFailures >= MIN_STREAK && { lastFailures }),
-    ...(warnings.length > 0 && { warnings }),
     ...(refusedApis.length > 0 && { refusedApis }),
   };
 }

@@ -130,14 +130,12 @@ async function runSeeds(
   let last = null as CheckedRun | null;
   let recording: Recording | undefined;
   const stalls: string[] = [];
-  const refusals = new Set<string>();
   const run = async (seed: number, signal: AbortSignal) => {
     const goesOn = (share: number) => {
       status?.show(() => `${bar((seed - from + share) / count)} seed ${seed}`);
       return !signal.aborted;
     };
     ({ run: last, recording } = await runner(buildScenario(test, String(seed)), { logsStderr, goesOn }));
-    for (const warning of last?.warnings ?? []) refusals.add(warning);
     if (last?.lastFailures !== undefined && stalls.length === 0)
       stalls.push(
         `With seed ${seed}, the program stopped serving: its last ${counted(last.lastFailures, 'request')} failed.`,
@@ -148,7 +146,7 @@ async function runSeeds(
   const [{ result, tally }, signal] = await withAbortSignal(shell, (signal) =>
     search({ from, count, run: (seed) => run(seed, signal), stopsAfter, signal }),
   ).finally(() => status?.leave());
-  const warnings = [...tally.warnings, ...refusals, ...stalls];
+  const warnings = [...tally.warnings, ...stalls];
   if (signal === null) return { run: { ...(last as CheckedRun), result }, seeds: tally.seeds, warnings, recording };
   shell.err.write(`Interrupted; ${counted(tally.seeds, 'seed')} had passed.\n`);
   return signal;

@@ -56,7 +56,7 @@ export interface FieldType {
   /** For messages: `an integer`. */
   readonly expected: string;
   accepts(value: unknown): boolean;
-  /** Whether an accepted value has a null where Maelstrom allows none. */
+  /** Whether a value of the right type has a null where Maelstrom allows none. */
   hasRefusedNull?(value: unknown): boolean;
 }
 

@@ -1,7 +1,6 @@
 /** What a program gets and may write, where only Maelstrom's source says so. */
 import { expect, test } from 'vitest';
 import { nodesOf } from '../../../extensions/maelstrom/metrics.ts';
-import { formatWarnings } from '../../../extensions/maelstrom/schema.ts';
 import { createRun, type Options, ok, runTest, scriptedProgram } from './harness.ts';
 
 type Write = Parameters<typeof scriptedProgram>[0];
@@ -16,9 +15,9 @@ function observe(options: Options, write: Write, edits = {}) {
   const program = scriptedProgram((m) => (received.push(m) && m.body.type === 'init' ? [ok(m)] : write(m)));
   const run = createRun(program, { ...CALM, ...options }, 1, edits);
   run.run();
-  const warnings = formatWarnings(nodesOf(run.world).map(({ state }) => state));
+  const problems = nodesOf(run.world).flatMap(({ state }) => state.problem ?? []);
   const bodies = (type: string) => received.map(({ body }) => body).filter((body) => body.type === type);
-  return { received, bodies, warnings, metrics: run.plan.system.summary?.(run.summary()) };
+  return { received, bodies, problems, metrics: run.plan.system.summary?.(run.summary()) };
 }
 
 test('each delivered message has an id of its own, also one that is passed on with its old id', () => {
@@ -30,7 +29,7 @@ test('each delivered message has an id of its own, also one that is passed on wi
 });
 
 test('the values of a set begin with 0', () => {
-  const { bodies } = observe({ workload: 'g-set' }, (m) => [ok(m, { value: [] })]);
+  const { bodies } = observe({ workload: 'g-set' }, (m) => [ok(m, m.body.type === 'read' ? { value: [] } : {})]);
   expect(
     bodies('add')
       .map(({ element }) => element)
@@ -51,19 +50,24 @@ test.each([
 });
 
 test.each<[string, string, Write]>([
-  ['read_ok with the extra field "node"', 'g-counter', (m) => [ok(m, { value: 0, node: 1 })]],
+  [
+    'read with the extra field "node"',
+    'g-counter',
+    (m) => [ok(m, m.body.type === 'read' ? { value: 0, node: 1 } : {})],
+  ],
   ['a "msg_id" that is not an integer', 'unique-ids', (m) => [ok(m, { id: m.id, msg_id: null })]],
   ['the extra field "time" beside its "body"', 'unique-ids', (m) => [{ ...ok(m, { id: m.id }), time: 1 }]],
   ['an empty line', 'unique-ids', (m) => ['', ok(m, { id: m.id })]],
-  ['poll_ok with a null in "msgs"', 'kafka', (m) => [ok(m, m.body.type === 'poll' ? { msgs: null } : ERROR)]],
-])('Maelstrom would refuse %s', (warning, workload, write) => {
-  expect(observe({ workload }, write).warnings).toContainEqual(expect.stringContaining(warning));
+  ['poll with a null in "msgs"', 'kafka', (m) => [ok(m, m.body.type === 'poll' ? { msgs: null } : ERROR)]],
+])('as in Maelstrom, %s is invalid', (mistake, workload, write) => {
+  const problem = { rule: 'valid messages', message: expect.stringContaining(mistake) };
+  expect(observe({ workload }, write).problems).toMatchObject([problem]);
 });
 
 test('Maelstrom allows ids, a null list, and any field in an error', () => {
   const respond = (m: Message) =>
     ok(m, m.body.type === 'read' ? { value: null, msg_id: 1 } : { ...ERROR, leader: 'n1' });
-  expect(observe({ workload: 'g-set' }, (m) => [{ ...respond(m), id: 5 }]).warnings).toEqual([]);
+  expect(observe({ workload: 'g-set' }, (m) => [{ ...respond(m), id: 5 }]).problems).toEqual([]);
 });
 
 const POLL = { workload: [], script: [{ at: '1s', poll: { offsets: { a: 0, b: 0 } } }] };
@@ -127,7 +131,8 @@ test.each([
   ['1700000000000001', null],
   ['1700000000000000001', expect.objectContaining({ isLimit: true })],
 ])('the integer %s in a response is valid up to 2^53, and a limit beyond', (integer, problem) => {
-  const program = scriptedProgram((m) => [JSON.stringify(ok(m, { value: 'N' })).replace('"N"', integer)]);
+  const respond = (m: Message) => ok(m, m.body.type === 'read' ? { value: 'N' } : {});
+  const program = scriptedProgram((m) => [JSON.stringify(respond(m)).replace('"N"', integer)]);
   const run = createRun(program, { ...CALM, workload: 'g-counter' });
   run.run();
   expect(nodesOf(run.world)[0].state.problem).toEqual(problem);

@@ -63,11 +63,11 @@ test.each([
   expect([code, JSON.parse(out)]).toMatchObject([exitCode, { valid: false, ...result }]);
 });
 
-test('an extra field in a response is valid, with a warning', async () => {
+test('an extra field in a response is invalid, as in Maelstrom', async () => {
   const source = `require(${JSON.stringify(programPath('node'))}).serve({ echo: ({ echo }) => ({ echo, hops: 1 }) })`;
   writeFileSync(join(folder, 'extra.cjs'), source);
-  const { code, out } = await run(...words('maelstrom test -w echo --time-limit 2 --bin extra.cjs'));
-  expect([code, unwrap(out)]).toEqual([0, expect.stringContaining('extra field "hops". Maelstrom would refuse it')]);
+  const { code, out } = await run(...words('maelstrom test -w echo --time-limit 2 --shrink-seconds 0 --bin extra.cjs'));
+  expect([code, unwrap(out)]).toEqual([1, expect.stringContaining('answered echo with the extra field "hops"')]);
 });
 
 test('transactions must be strictly serializable by default, and a cycle is shown', async () => {
