@@ -8,6 +8,7 @@ import type { Simulation } from '../../sim/engine/simulation.ts';
 import { activeEndUs } from '../../sim/scenario/cool-down.ts';
 import { asksForMetric, isInWindow, measuredTime } from '../../sim/scenario/measured.ts';
 import { mayLimitBandwidth } from '../../sim/scenario/plan-of.ts';
+import { listAbsentFaults } from './absent-faults.ts';
 import { listBrokenAfterFault } from './zero-times.ts';
 
 export interface RunConditions {
@@ -32,6 +33,8 @@ export interface RunConditions {
   /** Those that begin at an event of churn, at a restart or at the end of a pause. */
   readonly lateClocks: readonly string[];
   readonly fallback: UsedFallback | undefined;
+  /** The random faults and the kinds of churn that never happened in this run. Left out if there are none. */
+  readonly absentFaults?: readonly string[];
 }
 
 export function readConditions(simulation: Simulation, initial: number): RunConditions {
@@ -40,6 +43,7 @@ export function readConditions(simulation: Simulation, initial: number): RunCond
   const isMeasured = (us: number) => isInWindow(us, measuredTime(plan)) && us < activeEndUs(plan);
   const live = series.values.get('live processes')?.filter((_, index) => isMeasured(series.timesUs[index])) ?? [];
   const own = new Set(Object.values(plan.system.metrics).flatMap(({ dependsOn }) => dependsOn ?? []));
+  const absentFaults = listAbsentFaults(simulation);
   return {
     initial,
     live: live.length === 0 ? undefined : sumOf(live, Number) / live.length,
@@ -53,6 +57,7 @@ export function readConditions(simulation: Simulation, initial: number): RunCond
     own: Object.fromEntries([...own].map((each) => [each.name, each.read(summary)])),
     ...readClocks(simulation),
     fallback: plan.system.judge.findFallback?.(summary.judged, summary.world),
+    ...(absentFaults.length > 0 && { absentFaults }),
   };
 }
 

@@ -6,6 +6,7 @@ import { HIDDEN_STATE } from '../../sim/contract/strictness.ts';
 import { WARNINGS, type Warning } from '../../sim/report/warnings/table.ts';
 import { type WarnedRuns, WarningTally } from '../../sim/report/warnings/tally.ts';
 import { EXPECTATIONS_MET, type Measure } from '../../sim/scenario/language/measures.ts';
+import { listRareFaults, MIN_RUNS_WITH_FAULT } from './absent-faults.ts';
 import { describeConfounders } from './confounders.ts';
 import { explainMissing } from './measures.ts';
 import type { CellResult, Results } from './results.ts';
@@ -34,10 +35,6 @@ export function listMarks(result: Pick<CellResult, 'runs'>, measure: Measure): r
 export function listWarnings(results: Results): readonly string[] {
   const { measures, warnings } = results.study;
   const cells = results.cells();
-  const inRuns = (key: 'undecided' | 'expectsNothing', text: string) => {
-    const count = cells.flatMap(({ runs }) => runs).filter((run) => run[key]).length;
-    return count > 0 && measures.includes(EXPECTATIONS_MET) ? [`In ${counted(count, 'run')} ${text}.`] : [];
-  };
   const warned = cells.flatMap((result) =>
     tallyWarnings(result, measures).map((each) => {
       return { ...each, examples: each.examples.map((warning) => fitAdvice(warning, results.study)), result };
@@ -46,6 +43,7 @@ export function listWarnings(results: Results): readonly string[] {
   return [
     ...describeUnrepeatable(results),
     ...describeAborted(results),
+    ...describeRareFaults(cells),
     ...describeHiddenFailures(results.study, cells),
     ...results.notes,
     ...warnings,
@@ -57,8 +55,7 @@ export function listWarnings(results: Results): readonly string[] {
       ...measures.flatMap((measure, index) => explainSomeZeros(measure, cells, index)),
     ]),
     ...explainZeroTimes(results.study, cells),
-    ...inRuns('undecided', 'an expectation was undecided, which counts as not met'),
-    ...inRuns('expectsNothing', 'the scenario expects nothing, which counts as met'),
+    ...describeUndecided(measures, cells),
     ...mergeNotes(Array.from(groupBy(warned, ({ key }) => key).values(), describeCells)),
   ];
 }
@@ -85,6 +82,22 @@ function mergeNotes(notes: readonly Note[]): readonly string[] {
 function noteMeasure(subject: string, problem: string, cells: readonly CellResult[], why: string): Note {
   const where = nameCells(cells);
   return { cause: `${problem} ${why}`, subject, where, text: `"${subject}" ${problem}${where}: ${why}.` };
+}
+
+function describeUndecided(measures: readonly Measure[], cells: readonly CellResult[]): readonly string[] {
+  const count = cells.flatMap(({ runs }) => runs).filter(({ undecided }) => undecided).length;
+  if (count === 0 || !measures.includes(EXPECTATIONS_MET)) return [];
+  return [`In ${counted(count, 'run')} an expectation was undecided, which counts as not met.`];
+}
+
+/** Says why intervals are wide or missing. A single run has none anyway. */
+function describeRareFaults(cells: readonly CellResult[]): readonly string[] {
+  const affected = cells.filter(({ runs }) => runs.length > 1 && listRareFaults(runs).length > 0);
+  if (affected.length === 0) return [];
+  const [fault] = listRareFaults(affected[0].runs);
+  return [
+    `${fault} happened in fewer than ${MIN_RUNS_WITH_FAULT} runs${nameCells(affected)}, so shares have wide intervals, and other numbers have none. Raise its rate, the duration or "repeat".`,
+  ];
 }
 
 /** A system that fails its requests has short paths, empty queues and few stale entries. */

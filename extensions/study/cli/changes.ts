@@ -53,7 +53,8 @@ export function describeChange(pair: CellPair, difference: Estimate | null, meas
   const untested = { ...pair, ...UNCLEAR, paired: '', isEqual: false };
   if (before === null || after === null) return untested;
   if (before.unended + after.unended > 0) return { ...untested, ...judgeCensored(pair, measure) };
-  if (difference?.halfWidth == null) return { ...untested, runsNeeded: MIN_RUNS };
+  if (difference?.halfWidth == null)
+    return (difference?.runs ?? 0) < MIN_RUNS ? { ...untested, runsNeeded: MIN_RUNS } : untested;
   const isEqual = difference.min === 0 && difference.max === 0;
   return {
     ...pair,

@@ -59,15 +59,20 @@ export function saveJournal(
   journal.write([...known, ...readJournals([path], env, { except: known, canRemake: true })]);
 }
 
-/** A complete study fails on a contract violation, or if a result's interval misses its published band. */
+/** A whole study also fails if a result's interval misses its published band. */
 export function exitCodeFor(results: Results): ExitCode {
-  if (results.aborted.size > 0) return EXIT.incomplete;
+  const ofRuns = exitCodeForRuns(results);
+  if (ofRuns !== EXIT.ok) return ofRuns;
   const isOutside = compareWithPublished(results).some(({ agreement }) => agreement === 'outside');
-  return isOutside || isBroken(results) ? EXIT.expectationFailed : EXIT.ok;
+  return isOutside ? EXIT.expectationFailed : EXIT.ok;
 }
 
-export function isBroken(results: Results): boolean {
-  return results.cells().some(({ runs }) => runs.some(({ broke }) => broke !== undefined));
+/** Not 0 if a run could not finish, was different when it was repeated, or violated the contract. */
+export function exitCodeForRuns(results: Results): ExitCode {
+  if (results.aborted.size > 0) return EXIT.incomplete;
+  if (results.runs().some(({ unrepeatable }) => unrepeatable)) return EXIT.diverged;
+  const isBroken = results.cells().some(({ runs }) => runs.some(({ broke }) => broke !== undefined));
+  return isBroken ? EXIT.expectationFailed : EXIT.ok;
 }
 
 /** The runs of this study by cell and seed, then all others as they were. */

@@ -72,7 +72,8 @@ test.each([
   const scenario = toScenario(
     superpeer,
     `nodes: 3, duration: 2s, config: { superpeers: 1 }, network: { latency: 1ms },
-    processing: { nodes: superpeer, time: 20ms }, workload: { search: { clients: 4, from: 1s } }, measure: { from: 1500ms }`,
+    processing: { nodes: superpeer, time: 20ms }, workload: { search: { clients: 4, from: 1s } }, measure: { from: 1500ms },
+    expect: { searches: { at least: 1 } }`,
   );
   const [{ mean, low }] = runStudy(superpeer, scenario, { repeat: 2, measure }).cells()[0].estimates;
   expect([mean, low < 1]).toEqual([1, hasInterval]);
@@ -99,4 +100,9 @@ test.each([
   );
   const [{ estimates }] = runStudy(system, text, { repeat: 2, measure: [own, share] }).cells();
   expect(estimates[0].low).toBeCloseTo(estimates[1].low);
+});
+
+test('"expectations met" has no value if the scenario expects nothing', () => {
+  const results = runStudy(superpeer, 'system: superpeer\nduration: 1s', { measure: ['expectations met'] });
+  expect(results.cells()[0].estimates).toEqual([null]);
 });

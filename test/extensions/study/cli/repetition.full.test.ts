@@ -60,7 +60,8 @@ const readJournal = (out: string) => readFileSync(join(folder, out, 'journal.ndj
 
 test('after an edit during a study, it warns, and the same command gives the results of a new folder', async () => {
   writeFiles(folder, { 'data.txt': 'fingers' });
-  expect((await study('--systems edits.js --out edited')).out).toContain('No result can be trusted');
+  const untrusted = await study('--systems edits.js --out edited');
+  expect(untrusted).toMatchObject({ code: 3, out: expect.stringContaining('No result can be trusted') });
   expect((await study('--systems edits.js --out edited')).out).toBe((await study('--systems edits.js --out next')).out);
 });
 
