@@ -27,8 +27,8 @@ export const EMPTY_JUDGE_STATE = {
   falseRemovals: 0,
   /** Nodes that were removed before they had missed `strikes` checks in a row. */
   earlyRemovals: [] as readonly Address[],
-  /** The last missed check. A removal must follow it. */
-  lastMiss: null as { readonly supernode: Address; readonly node: Address; readonly inARow: number } | null,
+  /** By supernode and node: the health checks that have failed in a row. */
+  misses: null as Trie<Trie<number>>,
   /** Searches that found a resource through the multicast group. */
   foundByGroup: 0,
   /** The last datagrams that supernodes sent to the group, the newest last. */

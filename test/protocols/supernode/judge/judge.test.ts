@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { supernode } from '../../../../protocols/supernode/index.ts';
+import { withMisses } from '../../../../protocols/supernode/judge/misses.ts';
 import type { JudgeState } from '../../../../protocols/supernode/judge/state.ts';
 import type { SupernodeNote } from '../../../../protocols/supernode/types.ts';
 import { SECOND } from '../../../../sim/index.ts';
@@ -81,13 +82,12 @@ describe('what the judge makes of notes', () => {
   test.each([
     ['its second miss there', [0, ZOE, 2], []],
     ['its first miss', [0, ZOE, 1], [ZOE]],
-    ['a miss of another node', [0, ANA, 2], [ZOE]],
-    ['a miss at another supernode', [1, ZOE, 2], [ZOE]],
-  ])('a removal after %s', (_title, [address, node, inARow], early) => {
-    const judged = judgedAfter([
-      [address, { kind: 'missed', node, inARow }],
-      [0, { kind: 'removed', node: ZOE, name: 'zoe' }],
-    ]);
+    ['two misses of another node', [0, ANA, 2], [ZOE]],
+    ['two misses at another supernode', [1, ZOE, 2], [ZOE]],
+  ])('a removal after %s', (_title, [address, node, count], early) => {
+    const { world, judged: before } = moment(SECOND);
+    const removal = { kind: 'noted', address: 0, note: { kind: 'removed', node: ZOE, name: 'zoe' } };
+    const judged = supernode.judge.observe(withMisses(before, address, node, count), removal, world);
     expect(judged.earlyRemovals).toEqual(early);
     expect(judged.falseRemovals).toBe(1);
   });
