@@ -23,7 +23,6 @@ export const judge: Partial<Judge<LastWriteTypes, RecentWrites>> = {
     const why = `${name} returned "${outcome.held.value}", although "${newer.operation.value}" was written later and acknowledged`;
     return { verdict: 'wrong', why };
   },
-  allowsUnderLoss: () => false,
 };
 
 /**

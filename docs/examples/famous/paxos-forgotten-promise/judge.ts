@@ -26,7 +26,6 @@ export const judge: Partial<Judge<PaxosTypes, History>> = {
     if (outcome === null || outcome.value === first.value) return { verdict: 'correct' };
     return { verdict: 'wrong', why: `"${first.value}" was chosen too` };
   },
-  allowsUnderLoss: () => false,
 };
 
 export const oneValue: Property<PaxosTypes, History> = {

@@ -44,7 +44,6 @@ export const judge: Partial<Judge<RaftTypes, History>> = {
       why: `x was ${valueAt(atStart.committed, atStart.committed.length)} before the read began`,
     };
   },
-  allowsUnderLoss: () => false,
   verdicts: {
     correct: { good: true, description: 'It was done, or x had this value during the read.' },
     stale: { good: false, description: 'Another value was committed before the read began.' },
