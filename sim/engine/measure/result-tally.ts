@@ -37,6 +37,8 @@ export interface Tally {
   /** The number of operations without a result in the whole run. */
   readonly missing: number;
   readonly leftOut: LeftOut;
+  /** How many of these have needed an excuse. */
+  readonly excused: number;
   /** The first operation that has neither a result nor an excuse. */
   readonly unexcused: Violation | null;
 }
@@ -47,7 +49,7 @@ export const NO_COUNTS: Counts = { ended: 0, failed: 0, streak: null, lastFailur
 export function startTally(fromUs: number, missing: number): Tally {
   const leftOut = missing > 0 ? { [SETTLING]: missing } : {};
   const judged = { hasResult: false, wrong: null, forbiddenUs: null };
-  return { fromUs, kinds: {}, hasSuccess: false, ...judged, missing, leftOut, unexcused: null };
+  return { fromUs, kinds: {}, hasSuccess: false, ...judged, missing, leftOut, excused: 0, unexcused: null };
 }
 
 export function addSuccess(tally: Tally, kind: string): Tally {

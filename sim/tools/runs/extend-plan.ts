@@ -20,7 +20,7 @@ export function extendPlan(plan: Plan, durationUs: number): Plan {
 }
 
 /** The churn and repeated faults that last until the end. A trace cannot go on, since its open sessions end there. */
-function listLastingFaults({ churn, faultRates, durationUs }: Plan): readonly (ChurnPlan | FaultRate)[] {
+export function listLastingFaults({ churn, faultRates, durationUs }: Plan): readonly (ChurnPlan | FaultRate)[] {
   return [
     ...churn.filter(({ trace, untilUs }) => trace === null && untilUs >= durationUs),
     ...faultRates.filter(({ untilUs, windowEndUs = untilUs }) => windowEndUs >= durationUs),

@@ -87,11 +87,11 @@ test.each([
 });
 
 test.each([
-  [undefined, 'passed'],
+  [undefined, 'failed'],
   ['25%', 'passed'],
   ['20%', 'failed'],
   [{ echo: '20%' }, 'failed'],
-  [{ write: 0 }, 'passed'],
+  [{ write: 0 }, 'failed'],
 ])('if a quarter of the operations fail, the error budget %j has %s', (errorBudget, result) => {
   const workload = [{ echo: { every: '1s' } }, { echo: { every: '3s', reply: 'failed' } }];
   expect(start({ workload, ...(errorBudget && { errorBudget }) }, copies).finish().report.result).toBe(result);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defineSystem } from '../../../../lib/protocol.ts';
 import { simulate } from '../../../../lib/test.ts';
-import { describeLeftOut, SETTLING, STOPPED } from '../../../../sim/contract/missing-results.ts';
+import { SETTLING, STOPPED } from '../../../../sim/contract/missing-results.ts';
 import { copies } from '../../../support/systems/copies.ts';
 import { saboteurs } from '../../../support/systems/saboteurs.ts';
 
@@ -59,9 +59,8 @@ describe('one operation fails at 20s, after the settling time', () => {
     expect(assess({ script, ...more })).toEqual(both({ result: 'passed', leftOut: { [reason]: 1 } }));
   });
 
-  test('"always" leaves it out', () => {
-    const leftOut = { 'because "always" allows failures': 1 };
-    expect(assess({ script }, copies, 'always')).toEqual(both({ result: 'passed', leftOut }));
+  test('with "always", it violates only "progress"', () => {
+    expect(assess({ script }, copies, 'always').map(({ result }) => result)).toEqual(['passed', 'failed']);
   });
 
   test('a later fault starts the settling time again', () => {
@@ -74,11 +73,6 @@ describe('one operation fails at 20s, after the settling time', () => {
   test('"correct results" alone checks the error budget', () => {
     const alone = { script, errorBudget: 0, expect: [{ 'correct results': 'stable after 10s' }] };
     expect(assess(alone)[0].finding).toContain('exceeds its error budget (1 of 2 failed)');
-  });
-
-  test('a pass that packet loss excuses names the error budget as the remedy', () => {
-    const [{ leftOut }] = assess({ script, network: { loss: '1%' } });
-    expect(describeLeftOut(leftOut)).toContain('errorBudget');
   });
 
   test('an excuse does not extend the error budget, or cover a wrong result', () => {

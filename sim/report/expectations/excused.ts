@@ -1,0 +1,87 @@
+/**
+ * An excuse must be the reason for a failure. So if a pass has excused operations without a result,
+ * a second run goes on with a calm phase, in which each operation needs a result. This finds
+ * failures that have nothing to do with their excuse, and damage that outlasts it.
+ */
+import { formatDuration, MINUTE, SECOND } from '../../base/time.ts';
+import { formatContractViolation } from '../../contract/contract-violation.ts';
+import { Simulation } from '../../engine/simulation.ts';
+import { settledFromUs } from '../../scenario/deadlines.ts';
+import type { Expectation, Plan } from '../../scenario/plan.ts';
+import { type CheckedPeriod, planCalmRun, removeFaults } from './calm-plan.ts';
+import { rememberFor } from './remember.ts';
+import type { Assessment } from './result.ts';
+
+/** The settling time for `always`, which names none. */
+const SETTLING_US = 30 * SECOND;
+/** The user has chosen no deadline for the second run, so a system that is only slow gets this much more. */
+const PATIENCE_US = 5 * MINUTE;
+
+export const UNEXPLAINED_REMEDY = 'Find out why it fails, or permit such failures with an "errorBudget"';
+
+/** Plays a run to its end, or until it reaches a limit. */
+export type Play = (run: Simulation) => void;
+
+/** The second run has not confirmed the excuses. */
+export type Refutation =
+  | { readonly kind: 'failure'; readonly message: string }
+  /** It has reached the limit on events. */
+  | { readonly kind: 'cut short' };
+
+/**
+ * Null if the excuses of a run that meets the expectation explain its failures, or if it has needed none.
+ * A run of real processes, or of the recorded outputs of hosted code, cannot go on.
+ */
+export function refuteExcuses(expectation: Expectation, run: Simulation, play: Play = playToEnd): Refutation | null {
+  const { subject, requirement } = expectation;
+  const { plan } = run;
+  if (!run.finished || plan.live !== undefined || plan.outputs !== undefined) return null;
+  if (requirement.kind !== 'stable' && requirement.kind !== 'always') return null;
+  if (run.readMissing(subject.name).excused === 0) return null;
+  const period = {
+    fromUs: settledFromUs(requirement, run),
+    endUs: Math.min(plan.durationUs, requirement.kind === 'always' ? requirement.untilUs : Infinity),
+    withinUs: requirement.kind === 'stable' ? requirement.withinUs : SETTLING_US,
+  };
+  const whole = { ...plan, actions: [...plan.actions, ...run.injections] };
+  // `progress` and `correct results` share their second run.
+  return rememberFor(run, `excuses ${JSON.stringify(period)}`, () => {
+    const first = playCalmRun(whole, expectation, period, play);
+    if (first?.kind !== 'failure') return first;
+    return playCalmRun(whole, expectation, { ...period, withinUs: period.withinUs + PATIENCE_US }, play);
+  });
+}
+
+/** The verdict on an expectation that the first run has met; null if that stands. */
+export function assessExcuses(expectation: Expectation, run: Simulation): Assessment | null {
+  const refutation = refuteExcuses(expectation, run);
+  if (refutation === null) return null;
+  if (refutation.kind === 'failure') {
+    const finding = `${refutation.message}. ${UNEXPLAINED_REMEDY}`;
+    return { standing: 'broken', brief: 'operations fail without their excuse too', finding };
+  }
+  const finding = 'the second run, which tests the excuses, has reached the limit on events';
+  return { standing: 'open', brief: 'excuses not tested', finding };
+}
+
+function playCalmRun(plan: Plan, expectation: Expectation, period: CheckedPeriod, play: Play): Refutation | null {
+  const { name } = expectation.subject;
+  const calmPlan = planCalmRun(plan, expectation, period);
+  const playPlan = (given: Plan) => {
+    const run = new Simulation(given, { gauges: false, reactions: false });
+    play(run);
+    return run;
+  };
+  const calmRun = playPlan(calmPlan);
+  const { excused, unexcused } = calmRun.readMissing(name);
+  const isStillExcused = calmRun.finished && excused > 0 && unexcused === null;
+  const run = isStillExcused ? playPlan(removeFaults(calmPlan)) : calmRun;
+  const failure = run.breakdown ? formatContractViolation(run.breakdown) : run.readMissing(name).unexcused?.message;
+  if (failure === undefined) return run.finished ? null : { kind: 'cut short' };
+  const calm = isStillExcused ? 'any fault' : 'loss, churn or lasting faults';
+  return { kind: 'failure', message: `even after ${formatDuration(period.withinUs)} more without ${calm}, ${failure}` };
+}
+
+function playToEnd(run: Simulation): void {
+  run.runUntil(run.plan.durationUs);
+}
