@@ -103,17 +103,17 @@ function resultLines(file: string, code: Code | null, search: CheckedModel, layo
 }
 
 function noViolationLines(
-  { report: { gaveUp, bounds }, model }: CheckedModel,
+  { report: { reasons, bounds }, model }: CheckedModel,
   { palette, width }: Layout,
 ): readonly string[] {
   const names = new Set(checkedProperties(model.plan).map(({ property }) => property));
   const outcome =
-    gaveUp === null
+    reasons === undefined
       ? `${[...names].join(', ')}: no violation within these bounds:`
-      : `undecided: the check of "${gaveUp.property}" gave up: ${gaveUp.message}. The search had these bounds:`;
+      : `undecided: ${reasons.join(' ')} The search had these bounds:`;
   const lines = paragraph(escapeText(outcome), 2, width);
   return [
-    ...(gaveUp === null ? lines : lines.map(palette.warning)),
+    ...(reasons === undefined ? lines : lines.map(palette.warning)),
     ...bounds.flatMap(({ text }) => hangingIndent('- ', text, 4, width)),
   ];
 }

@@ -8,7 +8,11 @@ import { compareTranscript, copiedFolder } from '../transcript.ts';
 
 const FEW = 'system: greeters\nnodes: 2\nduration: 10s\nexpect: [{ all are up: always }]\n';
 const env = { INIT_CWD: temporaryFolder() };
-writeFiles(env.INIT_CWD, { 'few.yaml': FEW, 'two.yaml': `${TWO_REQUESTS}expect: { fine: always }\n` });
+writeFiles(env.INIT_CWD, {
+  'few.yaml': FEW,
+  'live.yaml': FEW.replace('}]', '}, { all are up: stable by 5s }]'),
+  'two.yaml': `${TWO_REQUESTS}expect: { fine: always }\n`,
+});
 
 async function checked(line: string, setting: Setting = {}) {
   const { code, out } = await sim(['check', ...line.split(' '), '--json', '--quiet'], { env, ...setting });
@@ -33,12 +37,26 @@ test('--depth is the number of moves on the longest path', async () => {
   });
 });
 
+test.each([
+  ['few.yaml --states 2', /cut short.*--states/],
+  ['live.yaml --rounds 0', /needs a clock/],
+])('%s is undecided', async (line, reason) => {
+  expect(await checked(line)).toMatchObject({ code: 1, result: 'undecided', reasons: [expect.stringMatching(reason)] });
+});
+
+test.each([
+  ['two.yaml', 0],
+  ['two.yaml --set script=[]', 1],
+])('for a property of results, %s has the exit code %i', async (line, code) => {
+  const systems = new Map([['counters', countersWith(() => null, { aboutAnswers: true })]]);
+  expect((await checked(line, { systems })).code).toBe(code);
+});
+
 describe('a result names the bounds that left something out', () => {
   test.each([
     ['few.yaml --rounds 0', ['rounds', 'clock']],
     ['few.yaml', ['rounds', 'losses', 'duplicates', 'clock']],
     ['few.yaml --rounds 9 --losses 9 --duplicates 9 --depth 2', ['depth', 'clock']],
-    ['few.yaml --states 2', ['states', 'clock']],
     ['few.yaml --rounds 0 --set script=[{"at":"1s","greet":{"node":0,"target":1}}]', ['rounds', 'timeouts', 'clock']],
   ])('%s', async (line, bounds) => {
     expect(await checked(line)).toMatchObject({ code: 0, bounds });

@@ -139,7 +139,6 @@ const ROWS: Record<string, Circumstance & { readonly cells: Record<Column, Cell>
       ...everywhere(undecided(/undecided/)),
       run: undecided(/Stopped at.*is undecided/),
       'run + progress': undecided(/Stopped at.*are undecided/),
-      check: warns(/reached the state limit/),
       study: warns(/incomplete|shard/i),
       verify: warns(/up to --events 20/),
       'live + progress': 'It has no budget. A signal ends it with the exit code of that signal.',
