@@ -5,6 +5,7 @@
  * A submission and a page keep the `engine` of their recording, so a second application must change nothing.
  */
 
+import { sumOf } from '../base/collections.ts';
 import { hasTasks } from '../recording/lesson/submission.ts';
 import type { RecordedBranch, RecordedEntry, Recording } from '../recording/recording.ts';
 import { parseYaml } from '../scenario/syntax/document.ts';
@@ -24,6 +25,7 @@ const MIGRATIONS: readonly Migration[] = [
   { before: '0.21.0', apply: withoutVersionOverrides },
   { before: '0.21.0', apply: withServiceOverrides },
   { before: '0.21.0', apply: withTodaysEntries },
+  { before: '0.21.0', apply: withoutRoomForJoins },
 ];
 
 /** Drops `lesson.replaces`, which only hid another lesson from lists. The schema would refuse it. */
@@ -71,6 +73,19 @@ function withoutLaterTraits(recording: Recording): Recording {
 function withDefaults(recording: Recording, defaults: readonly string[]): Recording {
   const own = recording.overrides.filter((each) => !defaults.includes(each));
   return { ...recording, overrides: [...defaults, ...own] };
+}
+
+/** Gossip used to list only the peers that run at the start, so all joins were refused. */
+function withoutRoomForJoins(recording: Recording): Recording {
+  const { system, config, ...written } = Object(parseYaml(recording.scenario.text).toJS());
+  const entries = [written.script, written.faults, written.churn, written.hunt?.faults].flat().filter(isRawMap);
+  const grows = entries.some((entry) => 'join' in entry || 'joins' in entry || 'scale' in entry);
+  const isListed =
+    config?.listed !== undefined || recording.overrides.some((each) => each.startsWith('config.listed='));
+  if (system !== 'gossip' || !grows || isListed) return recording;
+  const named = sumOf(Object.values(written.participants ?? {}), (each) => Object(each).count ?? 1);
+  const nodes = recording.overrides.findLast((each) => each.startsWith('nodes='))?.slice(6) || written.nodes;
+  return withDefaults(recording, [`config.listed=${named || (nodes ?? 16)}`]);
 }
 
 /** These overrides selected the behaviour of a release, and would look like a student's edits. */

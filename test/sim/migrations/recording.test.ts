@@ -23,6 +23,9 @@ test.each([
   ['0.6.0', HARDENED, ['variant=described'], ['variant=described']],
   ['0.8.0', HARDENED, [], []],
   ['0.20.0', 'system: gossip', ['version=0.13.0', 'nodes=3'], ['nodes=3']],
+  ['0.20.0', 'system: gossip\nnodes: 8\nfaults: { at: 1s, join: 4 }', [], ['config.listed=8']],
+  ['0.20.0', 'system: gossip\nchurn: [{ joins: 1/s }]', ['nodes=3'], ['config.listed=3', 'nodes=3']],
+  ['0.20.0', 'system: gossip\nconfig: { listed: 9 }\nfaults: { at: 1s, join: 4 }', [], []],
   ['0.20.0', 'system: news', ['config.commissions=1'], ['config.services=1']],
   ['0.20.0', 'system: shop', ['config.commissions=1'], ['config.commissions=1']],
 ])(

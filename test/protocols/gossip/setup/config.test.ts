@@ -81,7 +81,7 @@ describe('the configuration', () => {
     const scenarios = [
       'nodes: 2, config: { pushSum: { every: 1s } }, script: [{ at: 1s, step: { node: n1, do: share } }]',
       'nodes: 2, script: [{ at: 1s, step: { node: n1, do: look } }]',
-      'nodes: 2, script: [{ at: 1s, join: { name: eva } }]',
+      'nodes: 2, config: { listed: 2 }, script: [{ at: 1s, join: { name: eva } }]',
       'nodes: 2, config: { listed: 3 }, script: [{ at: 1s, join: { name: eva } }]',
       'nodes: 2, config: { listed: 3 }, script: [{ at: 1s, join: { name: n1 } }]',
       'participants: { ana: { address: "a:1" }, ben: { address: "a:1" } }',

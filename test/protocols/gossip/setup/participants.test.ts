@@ -123,7 +123,7 @@ describe('a mistake is shown at its line', () => {
     ['config: { listed: 2 }\nparticipants: { X: {}, W: {}, Z: {} }', '2 is less than the 3 participants'],
     ['nodes: 2\nparticipants: { X: {}, W: {} }', '`participants`'],
     ['participants: { X: { address: a:1 }, W: { address: a:1 } }', 'X has the same address: a:1'],
-    ['script: { at: 1s, join: { name: Y } }\nparticipants: { X: {}, W: {} }', 'expected config.listed: 3'],
+    ['script: { at: 1s, join: { name: Y } }\nnodes: 2\nconfig: { listed: 2 }', 'expected config.listed: 3'],
     ['script: { at: 1s, join: { name: X } }\nparticipants: { X: {}, W: {} }', 'there is a "X" already'],
   ])('%s', (text, message) => {
     const loaded = load(text);
