@@ -4,7 +4,8 @@ import type { HuntTally } from '../../sim/tools/hunt/counterexamples.ts';
 import type { OpenCause } from '../../sim/tools/hunt/open-cause.ts';
 import type { SearchReason } from '../../sim/tools/hunt/search.ts';
 
-const REMEDIES: Readonly<Record<OpenCause, string>> = {
+const REMEDIES: Readonly<Record<OpenCause, string | null>> = {
+  'no evidence': null,
   'no operation': 'List operations under "operations", with rates at which some begin after the deadline.',
   'no fault': "List a fault that has an effect under \"faults\", such as 'crash' or 'restart'.",
   'no time': 'Set a longer "within" and "duration".',
@@ -26,6 +27,6 @@ function listRemedies(
   reasons: readonly SearchReason[],
   { openCauses, cutShort, undecided }: HuntTally,
 ): readonly string[] {
-  if (reasons.some(({ kind }) => kind === 'never decided')) return openCauses.map((cause) => REMEDIES[cause]);
+  if (reasons.some(({ kind }) => kind === 'never decided')) return openCauses.flatMap((cause) => REMEDIES[cause] ?? []);
   return cutShort > 0 || undecided.some(({ message }) => message !== FORGOTTEN.message) ? [LESS_WORK] : [];
 }

@@ -19,7 +19,7 @@ export const isolate = defineFault({
   inject({ who, answers, forUs }, run) {
     // A process that joins an isolated region is outside.
     const [inside, { admits: _, ...outside }] = run.sides([who, [{ kind: 'rest' }]]);
-    if (inside.addresses.size === 0) return Number(run.noChange('no process matches'));
+    if (inside.addresses.size === 0) return Number(run.impossible('no process matches'));
     // Each node is a side of its own, so they cannot reach each other either.
     const alone = [...inside.addresses].map((address) => ({
       ...outside,

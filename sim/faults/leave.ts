@@ -10,7 +10,9 @@ export const leave = defineFault({
   inject: ({ who, guard }, run) =>
     run.eachProcess(who, (process) => {
       if (guard && !run.mayFail(process)) return run.noChange(`the failure guard protects ${process.name}`);
-      return run.control.askToLeave(process) || run.noChange(`${process.name} was not running`);
+      if (run.control.askToLeave(process)) return true;
+      const why = `${process.name} was not running`;
+      return process.status === 'down' ? run.impossible(why) : run.noChange(why);
     }),
   explored: 'leave',
   members: 'go',

@@ -47,7 +47,7 @@ export const partition = defineFault({
   inject({ sides: selectors, oneWay, answers, forUs }, run) {
     const sides = run.sides(selectors, true);
     const empty = sides.findIndex(({ addresses, newcomers }) => addresses.size === 0 && !newcomers);
-    if (empty >= 0) run.noChange(`side ${empty + 1} of the partition matches no process`);
+    if (empty >= 0) run.impossible(`side ${empty + 1} of the partition matches no process`);
     return run.cut({ sides, oneWay, answers }, forUs, 'no message tried to cross it');
   },
   keeps: ['between', 'one-way'],

@@ -14,7 +14,7 @@ export const pause = defineFault({
   outage: 'paused',
   inject: ({ who, forUs }, run) =>
     run.eachProcess(who, (process) => {
-      if (!process.live) return run.noChange(`${process.name} was not running`);
+      if (!process.live) return run.impossible(`${process.name} was not running`);
       return run.start(process, forUs) || run.noChange(`${process.name} was already paused`);
     }),
   lasting: {

@@ -46,7 +46,7 @@ describe.each([
       faults: ['join'],
       always: { fine: () => null },
     };
-    expect((await runFuzz(system, options, folder)).warnings).toContainEqual(naming);
+    expect((await runFuzz(system, options, folder)).failure).toEqual(naming);
   });
 });
 
@@ -54,7 +54,9 @@ const folder = temporaryFolder();
 
 test('gossip that cannot be scaled up does not claim to have that size', () => {
   const scaleTo = (peers: number) =>
-    run(`system: gossip\nnodes: 4\nduration: 2s\nfaults: { at: 1s, scale: { peers: ${peers} } }`);
+    run(
+      `system: gossip\nnodes: 4\nconfig: { listed: 4 }\nduration: 2s\nfaults: { at: 1s, scale: { peers: ${peers} } }`,
+    );
   expect(scaleTo(6).faults[0].why).toContain('config.listed');
   expect(scaleTo(4).faults[0].why).toBe('peers already had that size');
 });

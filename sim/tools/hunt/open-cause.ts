@@ -8,9 +8,10 @@ import { judgesOperations } from '../deadlines/later-deadline.ts';
  * - `no fault`: its deadline counts from the last fault, and none has changed anything.
  * - `no time`: the run ends before the deadline, or either is shorter than the property's own time limit.
  * - `no operation`: it checks the operations after its deadline, and there were none.
+ * - `no evidence`: it was met, but for a reason of `evidence.ts`, whose text has its own remedy.
  * - `nothing to check`: any other reason, such as a setting that is off.
  */
-export type OpenCause = 'no fault' | 'no time' | 'no operation' | 'nothing to check';
+export type OpenCause = 'no fault' | 'no time' | 'no operation' | 'no evidence' | 'nothing to check';
 
 export function findOpenCause({ subject, requirement }: Expectation, run: Simulation): OpenCause {
   const { name: property } = subject;

@@ -20,8 +20,8 @@ test('two tests with the same mistake get a warning each, with their names', asy
 
 test('a warning of simulate names the line of its call, once for each line', () => {
   const [warnings, system] = [captureWarnings(), { ...copies }];
-  for (const _ of [1, 2]) simulate(system, { duration: '1s' }).runUntil('2s');
-  simulate(system, { duration: '1s' }).runUntil('2s');
+  for (const _ of [1, 2]) simulate(system, { duration: '1s' }).finish().metric('unknown');
+  simulate(system, { duration: '1s' }).finish().metric('unknown');
   const lines = warnings.map((text) => Number(/warnings\.test\.ts:(\d+)/.exec(text)[1]));
   expect(lines).toEqual([lines[0], lines[0] + 1]);
 });

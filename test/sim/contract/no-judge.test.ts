@@ -25,8 +25,9 @@ test('JSON and expectations keep the verdict "correct"', async () => {
   const { code, out } = await run('a.yaml', '--json', '--set', 'expect=[nexts correct: 100%, nexts wrong: 0%]');
   const { operations, transcript, expectations } = JSON.parse(out);
   const unjudged = { verdict: 'correct', good: true, judged: false };
-  expect(code).toBe(0);
+  expect(code).toBe(1);
+  expect(expectations[0].result).toBe('passed');
   expect(operations[0].verdicts).toMatchObject([{ ...unjudged, count: 2 }]);
   expect(transcript.lines).toMatchObject([unjudged, unjudged]);
-  expect(expectations[1].couldNotFail).toBe('the system has no judge');
+  expect(expectations[1]).toMatchObject({ result: 'undecided', brief: 'the system has no judge' });
 });

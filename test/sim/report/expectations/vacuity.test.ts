@@ -27,8 +27,6 @@ describe('an expectation could not have failed', () => {
     ['open: always until 1s', script(does('2s', 'close')), null],
     ['open: always from 3s', FLICKER, null],
     ['open: always from 3001ms', FLICKER, 'nothing that it depends on changed after 3.001s'],
-    ['honest: always', FLICKER, 'no operation completed'],
-    ['honest: always', script(ask('1s', '1m')), 'no operation completed'],
     ['honest: always', script(ask('1s'), does('2s', 'close')), null],
     ['honest: always', `measure: { from: 5s }\n${script(ask('1s'), does('2s', 'close'))}`, null],
   ])('%s, %#', (expectation, lines, why) => {

@@ -1,6 +1,6 @@
 import { ok } from 'node:assert';
 import { expect, test } from 'vitest';
-import { eachLive } from '../../../lib/protocol.ts';
+import { eachLive, resultsOf } from '../../../lib/protocol.ts';
 import { chord, superpeer } from '../../../lib/systems.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { runFuzz } from '../../support/fuzz.ts';
@@ -12,19 +12,23 @@ const ofKind = (w, kind) => w.ended().filter(({ operation }) => operation.kind =
 const hasJoined = ({ state }) => state.successors.length > 0;
 const checkPeer = (peer) => ok(hasJoined(peer));
 
-async function warningsAbout(system, checks) {
+/** Why the test is undecided; empty if it passes. */
+async function findDoubt(system, checks) {
   const script = system === chord ? [{ at: '1s', lookup: { node: 'any', key: 7 } }] : [];
   const { failure, warnings } = await runFuzz(
     system,
     { nodes: 3, duration: '4s', within: '2s', runs: 1, script, ...checks },
     folder,
   );
-  expect(failure).toBeNull();
-  return warnings.filter((text) => text.includes('"mine"')).join();
+  expect(warnings.filter((text) => text.includes('"mine"'))).toEqual([]);
+  expect(failure ?? 'undecided').toContain('undecided');
+  return failure ?? '';
 }
 
 test.each([
   ['outcome.route.length', chord, (w) => !w.ended().some(({ outcome }) => outcome.route.length > 0)],
+  ['outcome.hops', chord, (w) => !resultsOf(w, 'lookup', 'found').some(({ outcome }) => outcome.hops > 0)],
+  ['"upload", which had no result', chord, (w) => resultsOf(w, 'upload').every(({ endUs }) => endUs > 0)],
   ['world.nodes', chord, (w) => (w.nodes ?? []).every(hasJoined)],
   ['no result', chord, (w) => ofKind(w, 'get').every(({ outcome }) => outcome !== null)],
   ['no result', superpeer, (w) => [...w.ended(), ...w.pending()].every(({ startUs }) => startUs < 0)],
@@ -54,8 +58,8 @@ test.each([
         hasJoined(peer) ? null : 'is alone';
       }),
   ],
-])('a property that cannot fail gets a warning: %s', async (text, system, mine) => {
-  expect(await warningsAbout(system, { always: { mine } })).toContain(text);
+])('a property that cannot fail is undecided: %s', async (text, system, mine) => {
+  expect(await findDoubt(system, { always: { mine } })).toContain(text);
 });
 
 test.each([
@@ -73,10 +77,10 @@ test.each([
   ['a count of processes', superpeer, (w) => live(w).filter(({ role }) => role === 'peer').length <= 3],
   ['a live role', superpeer, (w) => live(w).some(({ state }) => state.role.startsWith('super'))],
   ['a partition', chord, (w) => w.reachable(0, 1) || all(w).every(hasJoined)],
-])('a correct invariant with %s gets none', async (_, system, mine) => {
-  expect(await warningsAbout(system, { always: { mine } })).toBe('');
+])('a correct invariant with %s passes', async (_, system, mine) => {
+  expect(await findDoubt(system, { always: { mine } })).toBe('');
 });
 
-test('a correct liveness property gets none, even if it was never false', async () => {
-  expect(await warningsAbout(chord, { eventually: { mine: (w) => all(w).every(hasJoined) } })).toBe('');
+test('a correct liveness property passes, even if it was never false', async () => {
+  expect(await findDoubt(chord, { eventually: { mine: (w) => all(w).every(hasJoined) } })).toBe('');
 });

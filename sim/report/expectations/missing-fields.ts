@@ -1,0 +1,70 @@
+/**
+ * Finds fields that a property reads although nothing has them. JavaScript gives `undefined` for a
+ * misspelt field, so such a property may hold whatever the system does. But a correct system also
+ * lacks a field that only an error sets, so not each missing field is a mistake.
+ */
+import { distance } from 'fastest-levenshtein';
+import { indices } from '../../base/collections.ts';
+import type { System } from '../../contract/system.ts';
+import type { Simulation } from '../../engine/simulation.ts';
+import { nearest, normalizeName } from '../../scenario/errors/nearest.ts';
+import { isRecord, type MissingRead, traceReads } from './reads.ts';
+
+export interface MissingField {
+  /** Such as `state.cuont`. */
+  readonly path: string;
+  /** The existing field that was probably meant, such as `count` or `route.hops`; null for none. */
+  readonly meant: string | null;
+  /** False if the field may only be optional. */
+  readonly isMistake: boolean;
+}
+
+/** The simulator defines all fields of these. */
+const FIXED_OWNERS = ['world', 'process', 'record'];
+
+/** None for a property of Peerscope itself. */
+export function listMissingFields(name: string, simulation: Simulation): readonly MissingField[] {
+  const { system } = simulation.plan;
+  if (!isUsersProperty(name, system)) return [];
+  const { reads } = traceReads(name, simulation);
+  const selected = reads.selections.map(({ operation }) => operation);
+  return [...reads.missing].flatMap(([path, read]) => {
+    const { owner, field } = read;
+    // Roles and kinds have different fields, so it is enough if one has it.
+    const holders = listHolders(read, selected, simulation).filter(isRecord);
+    const known = [...new Set(holders.flatMap(Object.keys))];
+    if (known.includes(field) || reads.paths.has(path) || system.optionalFields?.includes(path)) return [];
+    const nested = findNested(field, holders);
+    const similar = nearest(field, known);
+    const isMisspelt = similar !== null && isTypo(field, similar);
+    const isMistake = FIXED_OWNERS.includes(owner) || system.isBuiltIn === true || isMisspelt || nested !== null;
+    return { path, meant: nested ?? similar, isMistake };
+  });
+}
+
+export function isUsersProperty(name: string, { properties }: System): boolean {
+  return Object.hasOwn(properties, name) && properties[name].isBuiltIn !== true;
+}
+
+/** @param selected the operations whose results the property selects. */
+function listHolders({ owner, holder }: MissingRead, selected: readonly string[], { world, history }: Simulation) {
+  if (owner === 'state') return indices(world.size).map((address) => world.process(address).state);
+  if (owner !== 'operation' && owner !== 'outcome') return [holder];
+  const records = history.filter(({ operation }) => selected.length === 0 || selected.includes(operation.kind));
+  return [holder, ...records.map((record) => record[owner])];
+}
+
+/** `route.hops` for `hops`. */
+function findNested(field: string, holders: readonly object[]): string | null {
+  for (const holder of holders)
+    for (const [key, part] of Object.entries(holder))
+      if (isRecord(part) && Object.hasOwn(part, field)) return `${key}.${field}`;
+  return null;
+}
+
+/** One wrong letter, or the right ones in another order. Very short names are similar by chance. */
+export function isTypo(found: string, known: string): boolean {
+  const [one, other] = [found, known].map(normalizeName);
+  const sortLetters = (name: string) => [...name].sort().join('');
+  return sortLetters(one) === sortLetters(other) || (distance(one, other) === 1 && other.length > 3);
+}

@@ -1,0 +1,89 @@
+/** What one run of a search has left open. The search passes only if some run decides each such question. */
+import type { Simulation } from '../../engine/simulation.ts';
+import { assessChecked } from '../../report/expectations/assess.ts';
+import { describeMistakenField, FORBIDS, findLackInProperty, isImplicit } from '../../report/expectations/evidence.ts';
+import { listEntryOutcomes } from '../../report/expectations/impossible-entries.ts';
+import { formatLack } from '../../report/expectations/lack.ts';
+import { isUsersProperty, listMissingFields } from '../../report/expectations/missing-fields.ts';
+import { traceReads } from '../../report/expectations/reads.ts';
+import type { OperationsReport } from '../../report/metrics/operations.ts';
+import type { Expectation } from '../../scenario/plan.ts';
+import type { SeedResult } from './counterexamples.ts';
+import { findOpenCause, type OpenCause } from './open-cause.ts';
+import type { HuntBase } from './variation/swarm.ts';
+
+interface Question {
+  /** The same in all runs. */
+  readonly key: string;
+  /** Null if this run has decided it. The text completes "no run decided …". */
+  readonly open: { readonly text: string; readonly cause: OpenCause } | null;
+}
+
+export function listOpen(
+  { quietClients: hasDefaults }: HuntBase,
+  simulation: Simulation,
+  operations: readonly OperationsReport[],
+): Pick<SeedResult, 'open' | 'openCauses'> {
+  const questions = [
+    ...simulation.plan.expect.flatMap((each) => askExpectation(each, hasDefaults, simulation, operations)),
+    ...askEntries(simulation, operations),
+  ];
+  const open: Record<string, string | null> = {};
+  const openCauses: Record<string, OpenCause> = {};
+  for (const question of questions) {
+    if (open[question.key] === null) continue;
+    open[question.key] = question.open?.text ?? null;
+    if (question.open !== null) openCauses[question.key] = question.open.cause;
+  }
+  return Object.keys(openCauses).length === 0 ? { open } : { open, openCauses };
+}
+
+/** A search ignores metrics, and only counts how often a `sometimes` is true. */
+function askExpectation(
+  expectation: Expectation,
+  hasDefaults: boolean,
+  simulation: Simulation,
+  operations: readonly OperationsReport[],
+): readonly Question[] {
+  const { subject, requirement, text } = expectation;
+  if (requirement.kind === 'bounds' || requirement.kind === 'sometimes') return [];
+  const key = `${subject.name}: ${requirement.kind}`;
+  const { standing, finding } = assessChecked(subject.name, requirement, simulation);
+  const { untested, timeLimit } = simulation.watches.find(({ name }) => name === subject.name) ?? {};
+  if (standing !== 'met' && standing !== 'broken') {
+    // A default expectation does not apply to a property that the settings have turned off.
+    if (hasDefaults && untested) return [{ key, open: null }];
+    return [{ key, open: { text: `"${text}": ${finding}`, cause: findOpenCause(expectation, simulation) } }];
+  }
+  // The time limit grows with the network; see `Excuse.open`.
+  const ofTimeLimit = timeLimit?.exactProperty === undefined ? [] : [{ key: subject.name, open: null }];
+  if (standing === 'broken' || !FORBIDS.includes(requirement.kind)) return [{ key, open: null }, ...ofTimeLimit];
+  const lack = findLackInProperty(subject.name, simulation, operations);
+  const needsOperations = !hasDefaults && !isImplicit(expectation, simulation.plan);
+  const isDecided = lack === null || (lack.cause === 'no operation' && !needsOperations);
+  const open = isDecided ? null : { text: `"${text}": ${formatLack(lack)}`, cause: 'no evidence' as const };
+  return [{ key, open }, ...ofTimeLimit, ...askFields(expectation, simulation)];
+}
+
+/** A run in which the check does not get as far as a misspelt field must not excuse it. Only one that has the field does. */
+function askFields({ subject: { name }, text }: Expectation, simulation: Simulation): readonly Question[] {
+  if (simulation.breakdown !== null || !isUsersProperty(name, simulation.plan.system)) return [];
+  const wasFalse = simulation.watches.some((each) => each.name === name && each.firstViolation !== null);
+  const mistakes = wasFalse ? [] : listMissingFields(name, simulation).filter(({ isMistake }) => isMistake);
+  return [
+    ...[...traceReads(name, simulation).reads.paths].map((path) => ({ key: `${name} reads ${path}`, open: null })),
+    ...mistakes.map((field) => ({
+      key: `${name} reads ${field.path}`,
+      open: { text: `"${text}": ${formatLack(describeMistakenField(field))}`, cause: 'no evidence' as const },
+    })),
+  ];
+}
+
+/** Random faults make some entries impossible. That is harmless if another run carries out one of the same kind. */
+function askEntries(simulation: Simulation, operations: readonly OperationsReport[]): readonly Question[] {
+  return listEntryOutcomes(simulation, operations).map(({ kind, hasChanged, lack }) => ({
+    key: `entry ${kind}`,
+    open:
+      hasChanged || lack === null ? null : { text: `what "${kind}" does: ${formatLack(lack)}`, cause: 'no evidence' },
+  }));
+}
