@@ -5,6 +5,7 @@ import { formatFound } from '../../sim/contract/boundary/readers.ts';
 import { ContractViolationError } from '../../sim/contract/contract-violation.ts';
 import type { Change, ModifiedContext } from '../../sim/contract/modification.ts';
 import type { BuiltIn } from './built-in.ts';
+import { undeclaredField } from './undeclared.ts';
 
 /**
  * Both functions take a state first and the context last. A missing argument or result would
@@ -20,17 +21,17 @@ export function replace(
   return (...args) => {
     const ctx = args.at(-1) as ModifiedContext;
     if (ctx.config.callChange === undefined) return original(...args);
-    ctx.recordUse?.('function', change.path);
+    ctx.recordCall?.(change.path);
     const state = args[0] as object;
-    const recordNewFields = (next: unknown) => {
+    const reportNewFields = (next: unknown) => {
       if (next === state) return;
       for (const field in next as object)
-        if (!(field in state || field in optionalFields)) ctx.recordUse?.('field', field);
+        if (!(field in state || field in optionalFields)) ctx.reportMistake?.(undeclaredField(field));
     };
     const checked = (...given: unknown[]) => {
       if (given.length < args.length)
         throw new TypeError(`${change.name}: the original takes ${args.length} arguments, found ${given.length}`);
-      if (returnsState) recordNewFields(given[0]);
+      if (returnsState) reportNewFields(given[0]);
       return original(...given.slice(0, args.length));
     };
     const result = ctx.config.callChange(change, [...args, checked]);
@@ -41,7 +42,7 @@ export function replace(
         ...change.frames,
       ]);
     }
-    if (returnsState) recordNewFields(result);
+    if (returnsState) reportNewFields(result);
     return result;
   };
 }

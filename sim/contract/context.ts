@@ -109,14 +109,16 @@ export class StepContext<P extends ProtocolTypes> extends EffectList<P> implemen
   readonly config: P['Config'];
   readonly random: Random;
   readonly hosting: Hosting | undefined;
+  readonly reportMistake: MachineEnvironment<P>['reportMistake'];
 
-  constructor({ self, nowUs, config, random, hosting }: MachineEnvironment<P>) {
+  constructor({ self, nowUs, config, random, hosting, reportMistake }: MachineEnvironment<P>) {
     super();
     this.self = self;
     this.nowUs = nowUs;
     this.config = config;
     this.random = random;
     this.hosting = hosting;
+    this.reportMistake = reportMistake;
     bindEffects(this);
   }
 }

@@ -13,7 +13,8 @@ export const CONTRACT_RULES = {
   'plain data':
     'states, messages and saved data consist of strings, finite numbers, booleans, null, arrays and plain objects',
   'step returns a state': 'start and handle return a state',
-  'valid effects': 'messages have a kind, and delays and timeouts are valid durations',
+  'valid effects': 'messages have a kind, and addresses, delays and all other arguments of ctx are valid',
+  'known names': 'handlers have the names of the contract, and a modification declares and handles what it adds',
   'valid results': 'each function that decides a run returns what the contract expects of it',
   'valid members': 'a new process has a role of the system and a unique name',
   'declared verdicts': "every verdict that the judge gives is among the system's verdicts",

@@ -1,4 +1,5 @@
 import type { Random } from '../random/random.ts';
+import type { Mistake } from './boundary/warning-log.ts';
 import type { Effects } from './effect.ts';
 import type { HostedCode, Hosting } from './hosting.ts';
 import type {
@@ -10,6 +11,7 @@ import type {
   RequestInput,
   TimerInput,
 } from './input.ts';
+import { findMisspeltHandler, listFunctions, looksLikeHandler } from './misspelt-handlers.ts';
 import type { Address, ProtocolTypes } from './protocol-types.ts';
 
 /**
@@ -52,6 +54,8 @@ export interface MachineEnvironment<P extends ProtocolTypes> {
   readonly random: Random;
   /** Only for a state machine that runs ordinary code. Missing outside a simulation. */
   readonly hosting?: Hosting | undefined;
+  /** @internal Ends a strict run, and gives any other a warning. Missing outside a simulation. */
+  readonly reportMistake?: ((mistake: Mistake) => void) | undefined;
 }
 
 /**
@@ -73,19 +77,28 @@ export interface Handlers<P extends ProtocolTypes> {
   onLeave?(state: P['State'], ctx: Context<P>): P['State'];
 }
 
+const HANDLER_NAMES = ['start', 'onDatagram', 'onRequest', 'onReply', 'onFailure', 'onTimer', 'onOperation', 'onLeave'];
+
 /** Makes a machine from a handler for each kind of input. */
 export function defineMachine<P extends ProtocolTypes>(handlers: Handlers<P>): Machine<P> {
+  const unknown = listFunctions(handlers).filter((key) => !HANDLER_NAMES.includes(key));
+  const ignore = (kind: Input<P>['kind']) => {
+    const mistake = findMisspeltHandler(kind, handlers, unknown);
+    return (state: P['State'], _input: unknown, ctx: Context<P>) => {
+      if (mistake !== null) ctx.reportMistake?.(mistake);
+      return state;
+    };
+  };
   const {
-    onDatagram = unchanged,
-    onRequest = unchanged,
-    onReply = unchanged,
-    onFailure = unchanged,
-    onTimer = unchanged,
-    onOperation = unchanged,
-    onLeave = exit,
-    ...others
+    onDatagram = ignore('datagram'),
+    onRequest = ignore('request'),
+    onReply = ignore('reply'),
+    onFailure = ignore('failure'),
+    onTimer = ignore('timer'),
+    onOperation = ignore('operation'),
+    onLeave = thenExit(ignore('leave')),
   } = handlers;
-  const unknownHandlers = Object.keys(others).filter((key) => /^on[A-Z]/.test(key));
+  const unknownHandlers = unknown.filter(looksLikeHandler);
   return {
     ...(unknownHandlers.length > 0 && { unknownHandlers }),
     start: handlers.start,
@@ -110,11 +123,10 @@ export function defineMachine<P extends ProtocolTypes>(handlers: Handlers<P>): M
   };
 }
 
-function unchanged<S>(state: S): S {
-  return state;
-}
-
-function exit<P extends ProtocolTypes>(state: P['State'], ctx: Context<P>): P['State'] {
-  ctx.exit();
-  return state;
+function thenExit<P extends ProtocolTypes>(ignore: (state: P['State'], input: null, ctx: Context<P>) => P['State']) {
+  return (state: P['State'], ctx: Context<P>) => {
+    ignore(state, null, ctx);
+    ctx.exit();
+    return state;
+  };
 }

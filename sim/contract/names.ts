@@ -2,6 +2,7 @@
  * Checks the names by which a property selects results and processes. Test runners do not check
  * types, and a property that selects nothing always holds.
  */
+import { distance } from 'fastest-levenshtein';
 
 /** For each kind of outcome: the operations that can have it. */
 export type OutcomeKinds = Readonly<Record<string, readonly string[] | 'all'>>;
@@ -47,4 +48,14 @@ export function checkRoleName(system: DeclaredNames, role: string): void {
 function checkName(owner: string, what: string, name: string, known: readonly string[]): void {
   if (known.includes(name)) return;
   throw new TypeError(`${owner} has no ${what} "${name}"${known.length === 0 ? '' : `, only: ${known.join(', ')}`}`);
+}
+
+/**
+ * Whether it is that name, apart from case, underscores and one slip: a wrong, missing or extra letter, or two
+ * swapped ones. Another first letter makes another word, as in `matches` and `watches`.
+ */
+export function isMisspelling(found: string, name: string): boolean {
+  const [a, b] = [found, name].map((each) => each.toLowerCase().replaceAll('_', ''));
+  const sortLetters = (word: string) => [...word].sort().join('');
+  return a[0] === b[0] && distance(a, b) <= (sortLetters(a) === sortLetters(b) ? 2 : 1);
 }

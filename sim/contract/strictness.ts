@@ -1,7 +1,7 @@
 /**
- * When a search checks the slow rules of the contract, `no mutation` and `plain data`. They need
- * frozen states, which double the cost of an event. Peerscope's own tests hunt its systems with
- * those checks, so a user's search of the same systems can do without them.
+ * Which runs are strict. A strict run freezes states and messages, and ends at a mistake that would
+ * change it, such as a mutation or a misspelt handler. Peerscope's own tests run its systems strictly,
+ * so a user's run of the same systems can save that time.
  */
 
 /** By identity: a copy or a wrapper may contain a user's code. */
@@ -14,12 +14,9 @@ export function markTested<System extends object>(system: System): System {
 
 export const isTested = (system: object) => tested.has(system);
 
-/** @param scenario as written: only there does `strict: false` differ from the default. */
-export function isStrictSearch(
-  scenario: Readonly<Record<string, unknown>>,
-  plan: { readonly system: object; readonly strict: boolean },
-): boolean {
-  return scenario.strict === undefined ? !isTested(plan.system) : plan.strict;
+/** A user's code is strict in every kind of run, unless its scenario says `strict: false`. */
+export function isStrict(plan: { readonly system: object; readonly strict: boolean | undefined }): boolean {
+  return plan.strict ?? !isTested(plan.system);
 }
 
 export const NOT_STRICT =

@@ -7,10 +7,10 @@ import type { RecordedDraws } from './recorded-draws.ts';
 export interface SimulationOptions {
   readonly observer?: Observer | null;
   /**
-   * Checks every rule of the contract, even without the plan's `strict`: freezes states, messages
-   * and inputs, and accepts only plain data from machines.
+   * Whatever the plan's `strict` says: freezes states, messages and inputs, and accepts only plain
+   * data from machines.
    */
-  readonly freeze?: boolean;
+  readonly freeze?: boolean | undefined;
   /** Counts the bytes of messages even if the plan does not need them, which is slower. */
   readonly countsBytes?: boolean;
   /** Keep this many full records, then only bad ones and every 100th. Default: 100,000. */

@@ -1,5 +1,4 @@
 import type { ContractViolation } from '../contract/contract-violation.ts';
-import type { Use } from '../contract/modification.ts';
 import type { OperationId, ProtocolTypes } from '../contract/protocol-types.ts';
 import { plannedWorkloadEndUs } from '../scenario/deadlines.ts';
 import type { Plan } from '../scenario/plan.ts';
@@ -83,8 +82,8 @@ export class RunState<P extends ProtocolTypes> {
   suppressions: readonly string[] = [];
   /** The APIs that hosted code has called, and that a simulation does not have. */
   refusedApis: readonly string[] = [];
-  /** What the user's modification of a built-in system has used. Each use is listed once. */
-  modificationUses: readonly Use[] = [];
+  /** The paths of the functions of a user's modification that the run has called. */
+  calledChanges: readonly string[] = [];
 
   constructor(plan: Plan<P>) {
     this.plan = plan;

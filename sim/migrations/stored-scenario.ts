@@ -3,6 +3,7 @@
 import type { Recording, RecordingOrigin } from '../recording/recording.ts';
 import { shortProblemText } from '../scenario/errors/problem.ts';
 import { type LoadOptions, type LoadResult, loadScenario, parseRawScenario } from '../scenario/load.ts';
+import { LENIENT, needsLenience } from './lenient-run.ts';
 import { withRequestIndexes } from './live-log.ts';
 import { isEarlier } from './releases.ts';
 
@@ -16,10 +17,15 @@ interface Opened<T> {
 }
 
 export function loadStoredScenario<T extends Stored>(given: T, options: Options): Opened<T> {
-  const { stored, loaded } = loadWithoutRefusedFiles(given, options);
-  if (!loaded.ok || stored.live === undefined) return { stored, loaded };
-  return { stored: { ...stored, live: withRequestIndexes(stored.live, loaded.plan) }, loaded };
+  const { stored: read, loaded } = loadWithoutRefusedFiles(given, options);
+  if (!loaded.ok) return { stored: read, loaded };
+  const stored = read.live === undefined ? read : { ...read, live: withRequestIndexes(read.live, loaded.plan) };
+  if (!isRecording(stored) || !needsLenience(stored, loaded.plan)) return { stored, loaded };
+  return loadWithoutRefusedFiles({ ...stored, overrides: [LENIENT, ...stored.overrides] }, options);
 }
+
+/** A link may have only a scenario. */
+const isRecording = (stored: Stored): stored is Recording => 'ended' in stored;
 
 /**
  * An earlier release may have guessed at a data file that has two readings. No guess is repeated: an override

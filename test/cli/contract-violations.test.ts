@@ -114,6 +114,12 @@ describe('a broken rule is reported by name', () => {
     expect((await reportOf(variant, '--strict')).breakdown).toMatchObject({ rule, message });
   });
 
+  test('a mutation: unless the scenario says strict: false', async () => {
+    const message = 'n1 threw on datagram: Cannot add property 2, object is not extensible';
+    expect((await reportOf('changes')).breakdown).toMatchObject({ rule: 'no mutation', message });
+    expect((await reportOf('changes', '--set', 'strict=false')).breakdown).toBeNull();
+  });
+
   test('an undeclared gauge only gives a warning', async () => {
     expect(await reportOf('gauge')).toMatchObject({ breakdown: null, warnings: [expect.stringContaining('"mood"')] });
   });
@@ -132,7 +138,6 @@ describe('a broken rule is reported by name', () => {
   });
 
   test.each([
-    ['changes', 'no mutation', 'n1 threw on datagram: Cannot add property 2, object is not extensible'],
     ['map', 'plain data', 'n1 returned a state that is not plain data: state.seen is a Map'],
     ['function', 'plain data', 'n1 returned a state that is not plain data: state.later.call is a function'],
     ['undefined', 'plain data', 'n1 returned a state that is not plain data: state.greetings[2] is undefined'],
@@ -150,7 +155,7 @@ describe('a broken rule is reported by name', () => {
   });
 });
 
-describe('a rule that only --strict checks is found', () => {
+describe('a rule that needs frozen states is found', () => {
   test.runIf(isLong)('by hunt, with a scenario that fails again', async () => {
     const options = {
       seeds: '4',

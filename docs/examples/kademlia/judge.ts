@@ -2,7 +2,7 @@
  * The judge sees all peers. So it knows which answers are right, and which peers are really close.
  */
 import { type Address, eachLive, type Judge, type Property, type World } from 'peerscope/protocol';
-import { byDistance, distance, hashOf, idOf } from './identifiers.ts';
+import { bucketIndex, byDistance, distance, hashOf, idOf } from './identifiers.ts';
 import type { KademliaTypes, Outcome } from './types.ts';
 
 /** The values that clients have stored, by key. */
@@ -54,8 +54,10 @@ export const properties: Readonly<Record<string, Property<KademliaTypes, JudgeSt
       const live = livePeers(world);
       return eachLive(world, ({ address, state }) => {
         const closest = closestTo(address, live);
-        const isKnown = state.buckets.some((bucket) => bucket.some(({ peer, silent }) => peer === closest && !silent));
-        return closest === null || isKnown ? null : `does not know ${world.process(closest).name}`;
+        if (closest === null) return null;
+        const bucket = state.buckets[bucketIndex(idOf(address), idOf(closest))];
+        const isKnown = bucket.some(({ peer, silent }) => peer === closest && !silent);
+        return isKnown ? null : `does not know ${world.process(closest).name}`;
       });
     },
   },

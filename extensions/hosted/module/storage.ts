@@ -3,7 +3,7 @@
  * `ctx.save`, as a group commit. So other inputs, and a crash, can come before a write.
  */
 import type { CallResult, StorageCall } from './lines.ts';
-import { getIndex, replaceByPlain, type Stored, withWrite } from './stored.ts';
+import { getIndex, type Stored, withWrite } from './stored.ts';
 
 /** From the first call in the queue until all are carried out. The fault `disk` adds to it. */
 export const STORAGE_DELAY_US = 1000;
@@ -22,8 +22,6 @@ export function commit(
     stored = withWrite(stored, [call.key, call.value]);
     return { kind: 'result', call: call.call };
   });
-  // A strict run freezes all that is saved.
-  if (!Object.isExtensible(before)) stored = replaceByPlain(stored);
   if (stored === before || save(stored)) return { stored, results };
   const refuse = (call: StorageCall): CallResult => ({ kind: 'disk full', call: call.call });
   return { stored: before, results: calls.map((call) => (isWrite(call) ? refuse(call) : read(before, call))) };

@@ -4,6 +4,7 @@
  * a change to an earlier one, and gets its fields when somebody first looks at them.
  */
 import { memoize } from '../../../sim/base/collections.ts';
+import { exemptFromFreezing } from '../../../sim/engine/processes/freeze.ts';
 
 export type Stored = Readonly<Record<string, unknown>>;
 
@@ -27,16 +28,11 @@ const indexes = new WeakMap<Stored, Map<string, unknown>>();
 
 export const isLazy = (stored: Stored): boolean => proxies.has(stored);
 
-/** A proxy cannot be cloned or printed, and to freeze it takes quadratic time. */
+/** A proxy cannot be cloned or printed. */
 export const toPlain = memoize(
   (stored: Stored): Stored =>
     isLazy(stored) ? Object.fromEntries(indexes.get(stored) ?? collectEntries(stored)) : stored,
 );
-
-/** A plain copy that takes the place of the latest object. */
-export function replaceByPlain(latest: Stored): Stored {
-  return isLazy(latest) ? passIndex(latest, Object.fromEntries(getIndex(latest))) : latest;
-}
 
 /** It is valid until the next call of `withWrite`. */
 export function getIndex(stored: Stored): Map<string, unknown> {
@@ -91,6 +87,8 @@ function createLazily(change: Change): Stored {
       preventExtensions: (fields) => Reflect.preventExtensions(fill(fields)),
     },
   );
+  // A strict run freezes all that is saved, which would fill in the fields.
+  exemptFromFreezing(stored);
   proxies.add(stored);
   unfilled.set(stored, change);
   return stored;

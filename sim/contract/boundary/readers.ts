@@ -14,6 +14,8 @@ export interface Mismatch {
   readonly path: string;
   readonly found: string;
   readonly expected: string;
+  /** To go on would change the run, and not only a text, a scene or a metric. So a strict run ends. */
+  changesRun?: true;
 }
 
 /** The position in the value that is being read, and the mismatches so far. */
@@ -136,6 +138,17 @@ export const tolerated =
   (value, reading) => {
     read(value, reading);
     return value;
+  };
+
+/** Each mismatch in this value changes the run. */
+export const vital =
+  (read: Reader): Reader =>
+  (value, reading) => {
+    const { mismatches } = reading;
+    const before = mismatches.length;
+    const result = read(value, reading);
+    for (let i = before; i < mismatches.length; i++) mismatches[i].changesRun = true;
+    return result;
   };
 
 /** For a function whose result is only passed on, or taken as true or false. */

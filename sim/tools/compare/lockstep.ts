@@ -17,7 +17,7 @@ export interface Playable {
 export type MakePlayable = (reader: StepReader) => Playable;
 
 /** @param freeze whether every rule of the contract is checked. */
-export function playableFromPlan(plan: Plan, freeze = false): MakePlayable {
+export function playableFromPlan(plan: Plan, freeze?: true): MakePlayable {
   return (reader) => {
     const simulation = new Simulation(plan, { observer: new StepRecorder(reader), freeze });
     return { simulation, step: (untilUs) => simulation.runUntil(untilUs, 1) === 1 };

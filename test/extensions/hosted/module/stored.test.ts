@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
-import { getIndex, replaceByPlain, withWrite } from '../../../../extensions/hosted/module/stored.ts';
+import { getIndex, withWrite } from '../../../../extensions/hosted/module/stored.ts';
 import { indices } from '../../../../sim/base/collections.ts';
+import { deepFreeze } from '../../../../sim/engine/processes/freeze.ts';
 import { fc, test } from '../../../support/property.ts';
 
 const key = fc.constantFrom('k1', 'k2', 'new', '7', '__proto__', 'toString');
@@ -26,13 +27,9 @@ test.prop([fc.constantFrom(3, 100, 150), fc.array(step)])(
   },
 );
 
-test('a plain replacement can be cloned, and takes over the index', () => {
-  const first = Object.fromEntries(indices(150).map((i) => [`k${i}`, i]));
-  const lazy = withWrite(first, ['a', 1]);
-  const index = getIndex(lazy);
-  const plain = replaceByPlain(lazy);
-  expect(getIndex(plain)).toBe(index);
-  expect({ ...withWrite(plain, ['b', 2]) }).toEqual({ ...first, a: 1, b: 2 });
-  expect(structuredClone(plain)).toEqual({ ...first, a: 1 });
-  expect(getIndex(lazy).has('b')).toBe(false);
+test('a strict run does not fill in a large store to freeze it, which would take quadratic time', () => {
+  const first = deepFreeze(Object.fromEntries(indices(150).map((i) => [`k${i}`, i])));
+  const lazy = deepFreeze(withWrite(first, ['a', 1]));
+  expect(Object.isExtensible(lazy)).toBe(true);
+  expect({ ...lazy }).toEqual({ ...first, a: 1 });
 });

@@ -5,6 +5,13 @@ import { play, withEffects } from './pingers.ts';
 
 const OWN_LINE = /effects\.test\.ts:\d+/;
 const [hello, retry] = [{ kind: 'hello' }, { kind: 'retry' }];
+const LENIENT = 'strict: false';
+
+function expectViolation(act, text) {
+  const { breakdown } = play(withEffects(act)).report;
+  expect(breakdown).toMatchObject({ rule: 'valid effects', process: 'peer-0', message: expect.stringContaining(text) });
+  expect(breakdown.stack[0]).toMatch(OWN_LINE);
+}
 
 test.each([
   ['send', 'null', (ctx) => ctx.send(null, hello)],
@@ -18,8 +25,9 @@ test.each([
   ['request', '1000n', (ctx) => ctx.request(1, hello, null, 1_000n)],
   ['cancelTimer', '{kind: "retry"}', (ctx) => ctx.cancelTimer(retry)],
   ['complete', '{kind: "alive"}', (ctx) => ctx.complete({ kind: 'alive' })],
-])('ctx.%s with %s gives a warning with the process, the time and the line', (effect, found, act) => {
-  const { report, mistakes } = play(withEffects(act));
+])('ctx.%s with %s names the process, the time and the line', (effect, found, act) => {
+  expectViolation(act, `peer-0 called ctx.${effect} with ${found} at `);
+  const { report, mistakes } = play(withEffects(act), LENIENT);
   expect(report.run.ending).toBe('complete');
   expect(mistakes).toEqual([expect.stringMatching(OWN_LINE)]);
   expect(mistakes[0]).toMatch(/ at 2(\.\d+)?s, expected /);
@@ -30,11 +38,14 @@ test.each([
   ['chance', 'undefined', [undefined]],
   ['chance', '"5%"', ['5%']],
   ['int', 'NaN', [Number.NaN]],
+  ['int', '[0, 5]', [0, 5]],
   ['uniform', 'undefined', [1]],
   ['exponential', 'undefined', []],
   ['normal', 'undefined', [1]],
-])('ctx.random.%s with %s gives a warning with the line', (method, found, args) => {
-  const { report, mistakes } = play(withEffects((ctx) => ctx.random[method](...args)));
+])('ctx.random.%s with %s names the line', (method, found, args) => {
+  const act = (ctx) => ctx.random[method](...args);
+  expectViolation(act, `peer-0 called ctx.random.${method} with ${found} at `);
+  const { report, mistakes } = play(withEffects(act), LENIENT);
   expect(report.run.ending).toBe('complete');
   expect(mistakes).toEqual([expect.stringMatching(OWN_LINE)]);
   expect(mistakes[0]).toContain(`peer-0 called ctx.random.${method} with ${found} at `);
@@ -61,9 +72,7 @@ test.each([
   ['ctx.send with {kind: Symbol(hello)}', (ctx) => ctx.send(1, { kind: Symbol('hello') })],
   ['ctx.request with {kind: Symbol(hello)}', (ctx) => ctx.request(1, { kind: Symbol('hello') }, null, 1_000n)],
 ])('an invalid effect ends the run, and has its line: %s', (text, act) => {
-  const { breakdown } = play(withEffects(act)).report;
-  expect(breakdown).toMatchObject({ rule: 'valid effects', process: 'peer-0', message: expect.stringContaining(text) });
-  expect(breakdown.stack[0]).toMatch(OWN_LINE);
+  expectViolation(act, text);
 });
 
 const cancelsByTimer = withEffects((ctx) => {
@@ -71,24 +80,25 @@ const cancelsByTimer = withEffects((ctx) => {
   ctx.cancelTimer(retry);
 });
 
-test('a timer stands for its kind', () => {
-  expect(play(cancelsByTimer).simulation.world.process(0).state.retries).toBe(0);
+test('with strict: false, a timer stands for its kind', () => {
+  expect(play(cancelsByTimer, LENIENT).simulation.world.process(0).state.retries).toBe(0);
 });
 
-async function check(system) {
+async function check(system, strict?) {
   const { plan } = loadText('{ system: pingers, nodes: 1, duration: 9s, expect: { sane: always } }', {
     systems: new Map([['pingers', system]]),
   });
   const bounds = { depth: 9, states: 99, rounds: 2, losses: 0, duplicates: 0, timeouts: 0, afterUs: 0 };
-  return (await modelCheck(plan, bounds, { nowMs: () => performance.now() })).report;
+  return (await modelCheck({ ...plan, strict }, bounds, { nowMs: () => performance.now() })).report;
 }
 
-test('the model checker has the same warning', async () => {
-  const { warnings } = await check(cancelsByTimer);
+test('the model checker has the same violation, or warning', async () => {
+  await expect(check(cancelsByTimer)).rejects.toMatchObject({ rule: 'valid effects' });
+  const { warnings } = await check(cancelsByTimer, false);
   expect(warnings).toEqual([expect.stringMatching(/^peer-0 called ctx.cancelTimer with .*effects\.test\.ts/)]);
 });
 
-test('the model checker warns of an effect that would end a run', async () => {
+test('the model checker has no clock, and only warns of a negative delay', async () => {
   const { warnings } = await check(withEffects((ctx) => ctx.setTimer(retry, -1)));
   expect(warnings).toEqual([expect.stringMatching(/^peer-0 set the timer retry to -1 us.*effects\.test\.ts/)]);
 });

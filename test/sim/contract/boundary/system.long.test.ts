@@ -6,6 +6,7 @@ import { planOf, Simulation } from '../../../../sim/index.ts';
 import { createParts, planFor, play, withMistake } from './pingers.ts';
 
 const OWN_LINE = /(system\.long\.test|pingers)\.ts:\d+/;
+const LENIENT = 'strict: false';
 
 const throws = () => () => {
   throw new RangeError('lost');
@@ -78,21 +79,38 @@ test.each([
   ['operations.check.make', gives({ kind: 'check', key: Number.NaN }), 'returned NaN for key'],
   ['operations.check.make', gives(undefined), 'returned undefined'],
   ['judge.observe', gives(undefined), 'returned undefined'],
-  ['judge.verdict', gives({ verdict: 'correct', measures: { stretch: Number.NaN } }), 'NaN for measures.stretch'],
   ['judge.verdicts', is({ correct: { good: true }, wrong: {} }), 'judge.verdicts.wrong.good is undefined'],
+  ['messages.hello.bytes', gives(-20_000), 'returned -20000'],
+  ['messages.hello.bytes', is('1KB'), 'is "1KB"'],
+  ['judge.verdict', is('correct'), 'judge.verdict is "correct", expected a function'],
+  ['judge', ({ verdict, ...rest }) => ({ ...rest, verdcit: verdict }), 'expected it under the name verdict'],
+  ['membership.mayFail', isAsync, 'returned a promise'],
+])('%#: this %s would change the run, and so ends it unless strict is false', (path, change, text) => {
+  const system = withMistake(path, change);
+  const { breakdown } = play(system).report;
+  expect(breakdown).toMatchObject({ rule: 'valid results', message: expect.stringContaining(text) });
+  expect(breakdown.stack[0]).toMatch(OWN_LINE);
+  const { report, mistakes } = play(system, LENIENT);
+  expect([report.run.ending, mistakes]).toEqual(['complete', [expect.stringContaining(text)]]);
+});
+
+test.each([
+  ['judge.verdict', gives({ verdict: 'correct', measures: { stretch: Number.NaN } }), 'NaN for measures.stretch'],
   ['properties.sane.check', gives({ message: 'bad', processes: [0, 99] }), 'returned 99 for processes[1]'],
   ['properties.sane.check', () => (world) => !world.alive('peer-1'), 'world.alive was called with "peer-1"'],
   ['metrics.size.gauge', gives([1, 2]), 'returned [1, 2], expected a number'],
   ['metrics.ticks.perNode', gives(Infinity), 'expected a finite number'],
   ['metrics.seen.isHeadline', is(true), 'is true, expected a function'],
   ['gauges', gives({ other: 1 }), 'returned a value for "other"'],
-  ['messages.hello.bytes', gives(-20_000), 'returned -20000'],
-  ['messages.hello.bytes', is('1KB'), 'is "1KB"'],
   ['describe.answer', gives(['a']), 'returned ["a"]'],
   ['describe.state', gives(undefined), 'returned undefined'],
   ['warnings', gives([null]), 'returned null for [0]'],
   ['variants', is({}), 'expected at least one variant'],
-  ['roles.peer', () => defineMachine({ start: () => ({ missed: 0 }), onMessage() {} }), 'roles.peer.onMessage'],
+  [
+    'roles.peer',
+    () => defineMachine({ start: () => ({ missed: 0 }), onOperation: (s) => s, onRestart() {} }),
+    'roles.peer.onRestart',
+  ],
   ['roles.peer', is({ start: () => ({ missed: 0 }) }), 'expected the result of defineMachine'],
   // These have an obvious meaning.
   ['membership.join', gives({ role: 'peer' }), null],
@@ -108,6 +126,7 @@ test.each([
   ['describe.answer', gives({ text: 3, table: { columns: ['key'], rows: [[3]] } }), null],
   ['describe.operation', gives(undefined), null],
   ['judge.observe', is(undefined), null],
+  ['judge', ({ watches, ...rest }) => ({ ...rest, matches: watches, verdictOf: watches }), null],
 ])('%#: the run goes on with this %s', (path, change, warning) => {
   const { report, mistakes } = play(withMistake(path, change));
   expect(report.run.ending).toBe('complete');
@@ -151,7 +170,7 @@ test('a function that has returned is found by its first use of an argument', ()
 test('the search for that line does not change the run, even if the function counts its calls', () => {
   let count = 0;
   const make = () => ({ kind: 'check', number: count++, key: Number.NaN });
-  const { simulation, mistakes } = play(withMistake('operations.check.make', is(make)));
+  const { simulation, mistakes } = play(withMistake('operations.check.make', is(make)), LENIENT);
   const numbers = simulation.world.ended().map(({ operation }) => operation.number);
   expect(mistakes).toHaveLength(1);
   expect(numbers.slice(0, 3)).toEqual([0, 1, 2]);
@@ -190,8 +209,9 @@ test.each([
   expect(play(withMistake(path, change)).report.run.ending).toBe('complete');
 });
 
-test('an invalid size counts as the default', () => {
-  const fingerprintWith = (bytes) => play(withMistake('messages.hello.bytes', gives(bytes))).simulation.fingerprint;
+test('with strict: false, an invalid size counts as the default', () => {
+  const fingerprintWith = (bytes) =>
+    play(withMistake('messages.hello.bytes', gives(bytes)), LENIENT).simulation.fingerprint;
   expect(fingerprintWith(-2_000)).toBe(fingerprintWith(100));
 });
 

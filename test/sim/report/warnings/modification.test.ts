@@ -20,35 +20,34 @@ const writeSeen = { stabilize: (state, ctx, original) => original({ ...state, se
 const idleTimer = { timers: { peer: { tick: keep } } };
 
 test.each([
-  ['an undeclared field', ['undeclared name: seen'], chord, { rules: writeSeen }],
+  ['an undeclared field', ['faulty code: seen'], chord, { rules: writeSeen }],
   ['a declared field', [], chord, { rules: writeSeen, state: { seen: 0 } }],
-  ['an undeclared datagram', ['undeclared name: hint'], chord, { start: sendHint }],
-  ['a datagram without a handler', ['undeclared name: messages.peer.hint'], chord, { start: sendHint, datagrams }],
+  ['an undeclared datagram', ['faulty code: hint'], chord, { start: sendHint }],
+  ['a datagram without a handler', ['faulty code: messages.peer.hint'], chord, { start: sendHint, datagrams }],
   ['a datagram with a handler', [], chord, { start: sendHint, datagrams, messages: { peer: { hint: keep } } }],
   ['a timer that is never set', ['uncalled function: timers.peer.tick'], chord, idleTimer],
   [
     'a timer that the wrong role sets',
-    ['undeclared name: timers.node.tick', 'uncalled function: timers.supernode.tick'],
+    ['uncalled function: timers.supernode.tick', 'faulty code: timers.node.tick'],
     supernode,
     { start: { node: setTick }, timers: { supernode: { tick: keep } } },
   ],
-])("a user's modification of a system with %s gets the warnings %j", (_, expected, system, changes) => {
-  const run = start(system, changes);
-  run.run();
-  expect([run.breakdown, listWarnings(run)]).toEqual([null, expected]);
-});
+])(
+  "a user's modification of a system with %s gets the warnings %j with strict: false",
+  (_, expected, system, changes) => {
+    const [lenient, strict] = [start(system, changes, { strict: false }), start(system, changes)];
+    lenient.run();
+    expect([lenient.breakdown, listWarnings(lenient)]).toEqual([null, expected]);
+    strict.runUntil(Infinity);
+    const isFaulty = expected.some((key) => key.startsWith('faulty code'));
+    const violation = { rule: 'known names', stack: [expect.stringContaining('modification.test.ts')] };
+    expect(strict.breakdown).toEqual(isFaulty ? expect.objectContaining(violation) : null);
+  },
+);
 
 test("a modification's function is not reported as uncalled before the run ends, or if the modification is off", () => {
   const [early, off] = [start(chord, idleTimer), start(chord, idleTimer, { traits: { modified: false } })];
   early.runUntil(SECOND);
   off.run();
   expect([early, off].flatMap(listWarnings)).toEqual([]);
-});
-
-test('the warning that a modification wrote an undeclared field is gone after a rewind to the start', () => {
-  const run = start(chord, { rules: writeSeen });
-  const checkpoint = run.snapshot();
-  run.run();
-  run.restore(checkpoint);
-  expect(listWarnings(run)).toEqual([]);
 });

@@ -39,7 +39,7 @@ describe('the top of a scenario', () => {
       supervise: [],
       expect: [],
       check: 'auto',
-      strict: false,
+      strict: undefined,
       sampleUs: 3 * SECOND,
       measureFromUs: 0,
     });

@@ -84,13 +84,13 @@ describe('a run of the greeters', () => {
     expect(runPlan(plan, {})).toMatchObject({ us: 1_000_003, fingerprint: whole.fingerprint });
   });
 
-  test('checks all rules only if it is strict', () => {
+  test('finds a mutation, unless the plan says strict: false', () => {
     const plan = planWith('seed: 1');
     const { greeter } = plan.system.roles;
     const handle = (state: { beats: number }) => Object.assign(state, { beats: 1 });
     const roles = { greeter: { ...greeter, machine: { ...greeter.machine, handle } } };
     const careless = { ...plan, system: { ...plan.system, roles } };
-    expect([{}, { strict: true }].map((options) => runPlan(careless, options).failures.length)).toEqual([0, 1]);
+    expect([undefined, false].map((strict) => runPlan({ ...careless, strict }, {}).failures.length)).toEqual([1, 0]);
   });
 
   test('takes an error of the engine for a failure', () => {

@@ -1,0 +1,28 @@
+/** The boundary during one run or model check. */
+import { ContractViolationError } from '../contract-violation.ts';
+import { listHostedCode } from '../hosting.ts';
+import { isStrict } from '../strictness.ts';
+import type { System } from '../system.ts';
+import { withoutHostRandom } from './host-random.ts';
+import type { RunKey } from './warning-log.ts';
+
+interface GuardedPlan {
+  readonly system: Pick<System, 'roles' | 'warningLog' | 'faultyPart'>;
+  readonly strict: boolean | undefined;
+}
+
+/** @throws ContractViolationError in a strict run, if a part that decides the run has the wrong form. */
+export function checkParts(plan: GuardedPlan): void {
+  const { faultyPart, warningLog } = plan.system;
+  if (faultyPart !== undefined && isStrict(plan))
+    throw new ContractViolationError('valid results', faultyPart).at(warningLog?.orDefinition([]) ?? []);
+}
+
+/** The mistakes that the system's code makes during `work` belong to this run. */
+export function runBehindBoundary<Result>(plan: GuardedPlan, run: RunKey, work: () => Result): Result {
+  const { warningLog } = plan.system;
+  if (warningLog === undefined) return work();
+  // Hosted code has a seeded `Math.random`, and the tools that load it may call the real one.
+  const refusesRandom = isStrict(plan) && listHostedCode(plan.system).length === 0;
+  return warningLog.during(run, isStrict(plan), refusesRandom ? () => withoutHostRandom(work) : work);
+}

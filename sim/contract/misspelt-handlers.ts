@@ -1,0 +1,55 @@
+/**
+ * A function with an unknown name may be a misspelt handler, or a helper that a handler calls. The run
+ * decides: it is a mistake only if an input arrives that has no handler, and that the name may have meant.
+ */
+import type { Input } from './input.ts';
+import { isMisspelling } from './names.ts';
+import type { ProtocolTypes } from './protocol-types.ts';
+import { callerFrames, locateFunction } from './stack-frames.ts';
+
+type Kind = Input<ProtocolTypes>['kind'];
+type Handler = (...args: never[]) => unknown;
+
+export const looksLikeHandler = (key: string) => /^on[A-Z]/.test(key);
+
+/** Many right machines ignore failures, or leave without a handler. So only these names stand for those. */
+const OTHER_NAMES: Partial<Record<Kind, RegExp>> = {
+  failure: /^on(Fail|Error|Time[oO]ut$|Request(Fail|Error|Time))/,
+  leave: /^on(Leav|Exit$|Stop$|Shut[dD]own$)/,
+};
+
+const nameHandler = (kind: Kind) => `on${kind[0].toUpperCase()}${kind.slice(1)}`;
+
+function findMeant(kind: Kind, keys: readonly string[]): string | undefined {
+  const spellings = [nameHandler(kind), `handle${kind}`, kind];
+  const isOtherName = (key: string) => OTHER_NAMES[kind]?.test(key) ?? (looksLikeHandler(key) || key === 'handle');
+  return keys.find((key) => spellings.some((each) => isMisspelling(key, each))) ?? keys.find(isOtherName);
+}
+
+/** The names of its functions, also of the methods of its class. */
+export function listFunctions(handlers: object): readonly string[] {
+  const type = Object.getPrototypeOf(handlers);
+  const methods = type === null || type === Object.prototype ? [] : Object.getOwnPropertyNames(type);
+  return [...Object.keys(handlers), ...methods].filter((key) => typeof Reflect.get(handlers, key) === 'function');
+}
+
+/**
+ * The mistake of a machine that has no handler for this kind of input; null if it means to ignore it.
+ * @param unknown the names of its functions that are no handlers.
+ */
+export function findMisspeltHandler(kind: Kind, handlers: object, unknown: readonly string[]) {
+  const key = findMeant(kind, unknown);
+  if (key === undefined) return null;
+  const definition = new Error();
+  const meant: Handler = Reflect.get(handlers, key);
+  return {
+    subject: key,
+    message: `has no handler for its ${kind}, because "${key}" is not the name of a handler. Name it ${nameHandler(kind)}`,
+    consequence: 'The input was not handled.',
+    isLocatedLater: true,
+    locate() {
+      const frames = locateFunction((probe) => meant(probe, probe, probe));
+      return frames.length > 0 ? frames : callerFrames(definition).slice(0, 1);
+    },
+  };
+}
