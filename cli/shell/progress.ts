@@ -1,7 +1,8 @@
 /** Progress of a run, and how long it took. */
 
 import { counted, formatNumber } from '../../sim/base/format.ts';
-import { formatDuration } from '../../sim/index.ts';
+import { formatDuration, type Simulation } from '../../sim/index.ts';
+import { CheckTimes } from './check-times.ts';
 import type { Shell } from './shell.ts';
 import { bar, StatusLine } from './status-line.ts';
 
@@ -14,14 +15,16 @@ export interface RunPosition {
 export class Progress {
   private readonly line: StatusLine;
   private readonly limitUs: number;
+  private readonly checks = new CheckTimes();
 
   constructor(shell: Pick<Shell, 'err' | 'nowMs'>, limitUs: number) {
     this.line = new StatusLine(shell, 5_000, 60_000);
     this.limitUs = limitUs;
   }
 
-  tick(reached: RunPosition): void {
-    this.line.show(() => progressLine(reached, this.limitUs, this.line.elapsedMs));
+  tick(reached: RunPosition & Partial<Pick<Simulation, 'setCheckTimer'>>): void {
+    reached.setCheckTimer?.(this.checks.timer);
+    this.line.show(() => progressLine(reached, this.limitUs, this.line.elapsedMs, this.checks.findDominant()));
   }
 
   /** Virtual time stands still during a linearizability check, which may take many seconds. */
@@ -40,13 +43,22 @@ export class Progress {
   }
 }
 
-/** `3m20s of 10m (33%), 1,234,567 events, 850,000/s, about 12 s left`. */
-export function progressLine({ nowUs, events }: RunPosition, limitUs: number, elapsedMs: number): string {
+/**
+ * `3m20s of 10m (33%), 1,234,567 events, 850,000/s, about 12 s left`.
+ * @param slowProperty the costliest property, if checks take most of the time. It replaces the events.
+ */
+export function progressLine(
+  { nowUs, events }: RunPosition,
+  limitUs: number,
+  elapsedMs: number,
+  slowProperty: string | null = null,
+): string {
   const share = limitUs === 0 ? 1 : nowUs / limitUs;
   const parts = [
     `${formatDuration(wholeSeconds(nowUs))} of ${formatDuration(limitUs)} (${Math.floor(share * 100)}%)`,
-    counted(events, 'event'),
-    `${perSecond(events, elapsedMs)}/s`,
+    ...(slowProperty === null
+      ? [counted(events, 'event'), `${perSecond(events, elapsedMs)}/s`]
+      : [`mostly checking "${slowProperty}" (faster: --set check=1s)`]),
   ];
   // Too early for an estimate.
   if (share > 0.02) parts.push(`about ${timeLeft((elapsedMs * (1 - share)) / share)} left`);

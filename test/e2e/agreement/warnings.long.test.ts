@@ -40,7 +40,7 @@ const TOOLS = {
 /** These report what happened in the run or in a file, which no single change remedies. */
 const WITHOUT_REMEDY = [
   ...['not joined', 'refused API', 'died out', 'unused sessions', 'data file'],
-  ...['missing field', 'no success', 'idle workload', 'overdue', 'pending'],
+  ...['missing field', 'no success', 'idle workload', 'overdue'],
 ];
 
 describe('all tools show a warning with the same text, unless the table of warnings exempts a tool', () => {

@@ -80,7 +80,7 @@ test('measures that lack a value for the same reason share one warning', () => {
 
 test.each([
   ['mixed latency', ['a', 'b'], true],
-  ['pending', ['a', 'a'], true],
+  ['unended', ['a', 'a'], true],
   ['unended', ['a', 'b'], false],
   ['settings', ['a', 'a'], false],
 ])('two warnings of the kind "%s" with the remedies %j become one: %s', (kind, remedies, isMerged) => {

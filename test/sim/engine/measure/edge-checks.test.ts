@@ -15,9 +15,8 @@ const system = {
   properties: { fine: { description: '', check: (world) => (world.alive(1) ? null : violation('it is down')) } },
 };
 
-/** With `check: auto`, the period is 10s. */
-function start(lines: string): Simulation {
-  const text = `system: counters\nnodes: 130\nduration: 1000s\n${lines}`;
+function start(lines: string, check = '10s'): Simulation {
+  const text = `system: counters\nnodes: 130\nduration: 1000s\ncheck: ${check}\n${lines}`;
   return new Simulation(loadText(text, { systems: new Map([['counters', system]]) }).plan);
 }
 
@@ -29,7 +28,7 @@ function assess(run: Simulation) {
 const outage = (at: number, length: number) => `{ at: ${at}s, crash: { nodes: 1, restart: after ${length}s } }`;
 const seconds = fc.integer({ min: 1, max: 12 });
 
-test.prop([seconds, seconds, seconds, fc.constantFrom('auto', '7s')], { numRuns: 4 })(
+test.prop([seconds, seconds, seconds, fc.constantFrom('10s', '7s')], { numRuns: 4 })(
   'a deadline has the same verdict with periodic checks as with `check: event`',
   (at, length, within, check) => {
     for (const requirement of [
@@ -41,11 +40,20 @@ test.prop([seconds, seconds, seconds, fc.constantFrom('auto', '7s')], { numRuns:
       'eventually within 1s of quiescence',
     ]) {
       const lines = `faults: ${outage(at, length)}\nexpect: { fine: ${requirement} }`;
-      const [periodic, exact] = [check, 'event'].map((each) => assess(start(`check: ${each}\n${lines}`)).result);
+      const [periodic, exact] = [check, 'event'].map((each) => assess(start(lines, each)).result);
       expect(periodic, requirement).toBe(exact);
     }
   },
 );
+
+test.each([
+  ['always', 'failed'],
+  ['stable after 5s', 'failed'],
+  ['violated', 'passed'],
+  ['stable after 15s', 'passed'],
+])('by default, a large run sees a violation of one second: "%s" has %s', (requirement, result) => {
+  expect(assess(start(`faults: ${outage(13, 1)}\nexpect: { fine: ${requirement} }`, 'auto')).result).toBe(result);
+});
 
 test('`always until` includes a crash at its end', () => {
   expect(assess(start(`faults: ${outage(15, 1)}\nexpect: { fine: always until 15s }`)).result).toBe('failed');

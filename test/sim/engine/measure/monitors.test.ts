@@ -320,13 +320,14 @@ describe('a property', () => {
     expect([names('lines'), names('operations')]).toEqual([['all are up'], []]);
   });
 
-  test.each([
-    [128, 5_000 * MS, 7],
-    [129, 5_000 * MS, 50 * MS],
-    [129, 40, 7],
-  ])('of %d processes in a run of %d us is found false at %d us', (nodes, durationUs, sinceUs) => {
-    const run = runToEnd({ nodes, durationUs, expect: expecting('all are up'), actions: [at(0.007, 'crash', 'p1')] });
-    expect(run.watches[0]).toMatchObject({ holds: false, sinceUs });
+  test.each([2, 129, 2000])('of %d processes is found false at the event that violates it', (nodes) => {
+    const run = runToEnd({
+      nodes,
+      durationUs: 5_000 * MS,
+      expect: expecting('all are up'),
+      actions: [at(0.007, 'crash', 'p1')],
+    });
+    expect(run.watches[0]).toMatchObject({ holds: false, sinceUs: 7 });
   });
 });
 

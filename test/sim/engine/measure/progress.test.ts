@@ -32,7 +32,7 @@ test.each([
   ],
   ['passed', 'only a watch waits', { workload: [asks(), { watch: { every: '1s' } }], overdue: '1s' }],
   ['failed', 'a watch has a bound', { workload: [asks(), { watch: { every: '1s' } }], overdue: { watch: '1s' } }],
-  ['passed', 'an operation began just before the end', { ...hangs(1), ...asksAt('1s', '51s') }],
+  ['failed', 'an operation that began just before the end hangs', { ...hangs(1), ...asksAt('1s', '51s') }],
   ['failed', 'the system begins to refuse halfway', refuses(30)],
   ['failed', 'one kind of operation never succeeds', { ...refuses(), workload: [asks(), { read: { every: '1s' } }] }],
   ['failed', 'all of three operations fail', { ...refuses(), ...asksAt('1s', '2s', '3s') }],

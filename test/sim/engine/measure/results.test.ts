@@ -130,9 +130,9 @@ describe('a system that stays silent from its second request on', () => {
     expect(results).toMatchObject([{ result: 'passed', leftOut: { 'during a partition': 1 } }, { result: 'failed' }]);
   });
 
-  test('is named beside the pass if the request is not overdue yet', () => {
+  test('fails also if the request becomes overdue only after the end', () => {
     expect(assess({ ...silent, overdue: '50s' }, saboteurs)).toEqual(
-      both({ result: 'passed', leftOut: { 'pending but not yet overdue': 1 } }),
+      both({ result: 'failed', finding: expect.stringContaining('after the end') }),
     );
   });
 });

@@ -22,9 +22,10 @@ test('the report has the pending operations, with the age of the oldest and the 
 });
 
 test.each([
+  // With an overdue operation the bound is missed, whatever becomes of the other one.
   [{}, 3 / 4],
   [{ overdue: '2s' }, 3 / 5],
-  [{ overdue: '40s' }, 1],
+  [{ overdue: '40s' }, 3 / 5],
   [{ overdue: { ask: 'never' } }, 1],
 ])('with %j, the share of correct results is %d', (more, share) => {
   expect(report({ ...more, expect: [{ 'asks correct': 1 }] }).expectations[0].measured).toBe(share);
@@ -32,14 +33,15 @@ test.each([
 
 test.each([
   [{ 'asks latency': { max: { 'at most': '39s' } } }, 'failed'],
-  [{ 'asks latency': { max: { 'at most': '40s' } } }, 'passed'],
+  [{ 'asks latency': { max: { 'at most': '40s' } } }, 'failed'],
   [{ 'asks latency': { p75: { 'at most': '2s' } } }, 'failed'],
-  [{ 'asks latency': { p75: { 'at most': '4s' } } }, 'passed'],
+  [{ 'asks latency': { p75: { 'at most': '4s' } } }, 'failed'],
+  [{ 'asks latency': { p50: { 'at most': '4s' } } }, 'passed'],
   [{ 'asks correct latency': { mean: { 'at most': '5s' } } }, 'failed'],
   [{ 'asks latency': { count: 3 } }, 'passed'],
   [{ 'asks pending': 2 }, 'passed'],
   [{ 'asks oldest pending': '40s' }, 'passed'],
-  [{ 'asks overdue': '25%' }, 'passed'],
+  [{ 'asks overdue': '40%' }, 'passed'],
 ])('%j has %s', (expectation, result) => {
   expect(report({ expect: [expectation] }).result).toBe(result);
 });

@@ -101,17 +101,14 @@ test.runIf(isLong).each([
 test.each([
   { expect: { 'lookups correct': { 'at least': '90%', from: '52s' } } },
   { expect: { 'lookups correct': { 'at least': '90%' } }, measure: { from: '52s', until: '1m' } },
-])('slow failures leave the last window undecided: %j', (parts) => {
+])('slow failures count in the last window without a cool-down: %j', (parts) => {
   const evaluate = (more: object) =>
     report({ ...RING, duration: '1m', faults: { at: '10s', crash: 'any 30%' }, ...parts, ...more }).expectations[0];
-  expect(evaluate({})).toMatchObject({ result: 'undecided', finding: expect.stringContaining('cool-down') });
-  expect(evaluate({ 'cool-down': '15s' }).result).toBe('failed');
+  expect(evaluate({})).toMatchObject({ result: 'failed', counts: evaluate({ 'cool-down': '15s' }).counts });
 });
 
-test.each([
-  [RING, { 'lookups correct': { 'at least': '10%' } }],
-  [{ ...GOSSIP, duration: '8s' }, { residue: { 'at most': '90%' } }],
-])('a whole run is decided, with a warning: %#', (scenario, bound) => {
+test('a whole run whose updates still spread is decided, with a warning', () => {
+  const [scenario, bound] = [{ ...GOSSIP, duration: '8s' }, { residue: { 'at most': '90%' } }];
   const short = report({ ...scenario, expect: bound });
   expect([short.result, short.warnings.join()]).toEqual(['passed', expect.stringContaining('cool-down')]);
   expect(report({ ...scenario, expect: bound, 'cool-down': '30s' }).warnings.join()).not.toContain('cool-down');

@@ -43,13 +43,3 @@ test.each([
     expect(listWarnings(`system: chord\n${ring}\nscript: { at: 1s, join: ${join} }`)).toEqual(warnings);
   },
 );
-
-test.each([
-  ['3s', 1],
-  ['10ms', 0],
-  ['event', 0],
-])('with `check: %s`, a convergence time of about a second has %d warnings', (check, count) => {
-  const warnings = listWarnings(`system: gossip\nnodes: 6\nconfig: { pushSum: { every: 100ms }, strategy: none }
-check: ${check}\nmeasure: { metrics: rounds until accurate }`);
-  expect(warnings.filter((text) => text.includes('imprecise'))).toHaveLength(count);
-});
