@@ -7,7 +7,7 @@ title: The agent is down
 system: news
 variant: described
 duration: 40s
-config: { areas: [ sport, politics ] }
+config: { areas: [ sport, politics ], phase: together }
 participants:
   ana: {}
   luis: {}

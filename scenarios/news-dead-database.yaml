@@ -6,7 +6,7 @@ title: The database is down
 system: news
 variant: described
 duration: 40s
-config: { areas: [ sport ] }
+config: { areas: [ sport ], phase: together }
 participants:
   ana: { subscriptions: [ sport ] }
   luis: {}

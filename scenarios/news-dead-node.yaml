@@ -7,7 +7,7 @@ title: Sent to a dead node
 system: news
 variant: described
 duration: 1m
-config: { areas: [ sport ], healthEvery: 30s }
+config: { areas: [ sport ], healthEvery: 30s, phase: together }
 participants:
   ana: { subscriptions: [ sport ] }
   commission1: { role: node, host: laptop1 }

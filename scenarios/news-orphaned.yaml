@@ -7,7 +7,7 @@ title: News without an area
 system: news
 variant: described
 duration: 20s
-config: { areas: [ sport, politics ] }
+config: { areas: [ sport, politics ], phase: together }
 participants:
   luis: {}
   rosa: { admin: true }

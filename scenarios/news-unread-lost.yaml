@@ -6,7 +6,7 @@ title: Unread news is lost
 system: news
 variant: described
 duration: 30s
-config: { areas: [ sport ] }
+config: { areas: [ sport ], phase: together }
 participants:
   ana: { subscriptions: [ sport ] }
   luis: {}

@@ -7,7 +7,7 @@ title: Unread news comes twice
 system: news
 variant: described
 duration: 20s
-config: { areas: [ sport ] }
+config: { areas: [ sport ], phase: together }
 participants:
   ana: { subscriptions: [ sport ] }
   luis: {}

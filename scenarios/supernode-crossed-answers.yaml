@@ -10,7 +10,7 @@ variant: described
 seed: 1
 duration: 2m
 nodes: 12
-config: { supernodes: 3, catalogue: 40, filesPerNode: 4 }
+config: { supernodes: 3, catalogue: 40, filesPerNode: 4, phase: together }
 network: { latency: { uniform: [10ms, 200ms] } }
 workload:
   - find: { rate: 10/s, from: 3s }

@@ -10,7 +10,7 @@ variant: hardened
 seed: 5
 duration: 4m
 nodes: 12
-config: { supernodes: 3, catalogue: 40, filesPerNode: 4 }
+config: { supernodes: 3, catalogue: 40, filesPerNode: 4, phase: together }
 network: { latency: { uniform: [20ms, 60ms] } }
 faults:
   - { at: 1m, crashHost: supernode-1 }

@@ -9,7 +9,7 @@ variant: described
 seed: 4
 duration: 5m
 nodes: 12
-config: { supernodes: 2, catalogue: 40, filesPerNode: 4 }
+config: { supernodes: 2, catalogue: 40, filesPerNode: 4, phase: together }
 faults:
   - { at: 1m, crash: { nodes: supernode-1, restart: after 3s } }
 workload:

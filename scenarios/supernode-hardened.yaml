@@ -22,8 +22,8 @@ faults:
 workload:
   - find: { rate: 5/s, from: 3s, keys: { zipf: 0.8 } }
   - findMany: { rate: 0.5/s, from: 3s }
-  - addResource: { rate: 0.1/s }
-  - removeResource: { rate: 0.1/s }
+  - addResource: { rate: 0.1/s, until: 17m }
+  - removeResource: { rate: 0.1/s, until: 17m }
 expect:
   - no wrong location: always
   - no location of a removed node: always

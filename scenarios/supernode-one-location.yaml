@@ -8,6 +8,7 @@ system: supernode
 variant: described
 seed: 1
 duration: 3m
+config: { phase: together }
 participants:
   supernode-1: { role: supernode }
   supernode-2: { role: supernode }

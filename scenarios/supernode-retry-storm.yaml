@@ -7,7 +7,7 @@ system: supernode
 variant: hardened
 duration: 100s
 nodes: 30
-config: { supernodes: 3 }
+config: { supernodes: 3, phase: together }
 network: { latency: 5ms }
 processing: { nodes: supernode, time: 20ms }
 workload:

@@ -16,7 +16,7 @@ participants:
   node-1: { address: host-2:8000, supernode: supernode-1, files: [report.pdf, song.mp3] }
   node-2: { address: host-3:8000, supernode: supernode-1, files: [notes.txt, slides.pdf] }
   node-3: { address: host-3:8001, supernode: supernode-2, files: [film.avi, song.mp3] }
-config: { wanted: [missing.txt] }
+config: { wanted: [missing.txt], phase: together }
 network: { latency: { uniform: [20ms, 60ms] } }
 script:
   - { at: 5s, list: { node: node-2 } }

@@ -9,7 +9,7 @@ variant: hardened
 seed: 1
 duration: 3m
 nodes: 24
-config: { superpeers: 4, numFiles: 4, catalogue: 60 }
+config: { superpeers: 4, numFiles: 4, catalogue: 60, phase: together }
 network: { latency: { uniform: [20ms, 60ms] } }
 supervise:
   - { nodes: superpeer, after: 10s }

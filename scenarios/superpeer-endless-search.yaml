@@ -12,7 +12,7 @@ variant: described
 seed: 1
 duration: 2m
 nodes: 16
-config: { superpeers: 4, catalogue: 30, numFiles: 4 }
+config: { superpeers: 4, catalogue: 30, numFiles: 4, phase: together }
 traits: { marksSearches: false }
 network: { latency: 30ms }
 script:

@@ -16,6 +16,7 @@ config:
     ttl: 10,
     searchDeadline: 20s,
     wanted: [nothing],
+    phase: together,
   }
 network: { latency: { exponential: 30ms } }
 workload:

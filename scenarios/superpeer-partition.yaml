@@ -11,7 +11,7 @@ variant: hardened
 seed: 4
 duration: 4m
 nodes: 16
-config: { superpeers: 4, numFiles: 3, catalogue: 60 }
+config: { superpeers: 4, numFiles: 3, catalogue: 60, phase: together }
 network: { latency: { uniform: [20ms, 60ms] } }
 faults:
   - at: 1m

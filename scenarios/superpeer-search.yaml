@@ -11,7 +11,7 @@ variant: described
 seed: 1
 duration: 3m
 nodes: 24
-config: { superpeers: 4, numFiles: 4, catalogue: 60, wanted: [nothing] }
+config: { superpeers: 4, numFiles: 4, catalogue: 60, wanted: [nothing], phase: together }
 network: { latency: { uniform: [20ms, 60ms] } }
 workload:
   - search: { rate: 2/s, from: 5s }

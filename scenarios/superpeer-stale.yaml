@@ -8,7 +8,7 @@ variant: described
 seed: 2
 duration: 5m
 nodes: 18
-config: { numFiles: 4, catalogue: 40 }
+config: { numFiles: 4, catalogue: 40, phase: together }
 faults:
   - { at: 1m, crash: [peer-1, peer-4, peer-7, peer-10, peer-13, peer-16] }
 workload:

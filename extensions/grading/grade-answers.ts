@@ -86,7 +86,7 @@ const GRADED_PARTS: Readonly<Record<string, (lesson: Lesson) => unknown>> = {
         : { ...answer, scenario: scenarioContent(answer.scenario), because: undefined },
     ),
   exercise: ({ exercise: e }) =>
-    e && [scenarioContent(e.scenario), e.seeds, e.atMost, e.change.map(({ label, ...rest }) => rest)],
+    e && [scenarioContent(e.scenario), e.set, e.seeds, e.atMost, e.change.map(({ label, ...rest }) => rest)],
 };
 
 /** The parts that affect grades and differ between two lessons. */

@@ -7,7 +7,7 @@ import type { Random } from '../../sim/protocol.ts';
 
 export const zServerPhase = z
   .enum(['random', 'together'])
-  .default('together')
+  .default('random')
   .describe('Whether the periodic timers of servers start at a random point of their period, or all start together.');
 
 interface PhaseContext {

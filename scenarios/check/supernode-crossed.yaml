@@ -9,7 +9,7 @@ participants:
   node-1: { files: [a.txt] }
   node-2: { files: [b.txt] }
   node-3: { files: [c.txt] }
-config: { supernodes: 3 }
+config: { supernodes: 3, phase: together }
 script:
   - { at: 2s, find: { node: node-1, resource: b.txt } }
   - { at: 2s, find: { node: node-2, resource: c.txt } }

@@ -6,6 +6,7 @@
 system: supernode
 variant: hardened
 duration: 1m
+config: { phase: together }
 participants:
   node-1: { files: [a.txt] }
   node-2: { files: [b.txt, c.txt] }

@@ -9,7 +9,7 @@ title: A health check per request
 system: news
 variant: described
 duration: 30s
-config: { areas: [ Deportivas, Politicas, Sociales, Del Mundo, Economicas ], healthEvery: 30s, loginRegisters: true, healthAtRequest: true }
+config: { areas: [ Deportivas, Politicas, Sociales, Del Mundo, Economicas ], healthEvery: 30s, loginRegisters: true, healthAtRequest: true, phase: together }
 participants:
   Usuario: { registered: false }
   Admin: { admin: true, subscriptions: [ Del Mundo ] }

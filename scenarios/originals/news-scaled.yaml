@@ -6,7 +6,7 @@ title: From three replicas to five
 system: news
 variant: described
 duration: 40s
-config: { areas: [ sport ] }
+config: { areas: [ sport ], phase: together }
 participants:
   readers: { count: 4, subscriptions: [ sport ] }
   agente: { role: agent }

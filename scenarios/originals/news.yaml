@@ -8,7 +8,7 @@ system: news
 variant: described
 duration: 30s
 pace: hops
-config: { areas: [ sport, politics ] }
+config: { areas: [ sport, politics ], phase: together }
 participants:
   ana: { registered: false }
   luis: { subscriptions: [ sport ] }

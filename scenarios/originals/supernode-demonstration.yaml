@@ -7,6 +7,7 @@ title: The original demonstration
 system: supernode
 variant: described
 duration: 10s
+config: { phase: together }
 participants:
   supernode1: { role: supernode, address: '192.168.35.10:5000' }
   supernode2: { role: supernode, address: '192.168.35.10:5001' }

@@ -8,6 +8,7 @@ system: supernode
 variant: described
 duration: 15s
 pace: hops
+config: { phase: together }
 participants:
   supernode-1: { role: supernode, address: host-1:5000 }
   supernode-2: { role: supernode, address: host-1:5001 }

@@ -8,6 +8,7 @@ title: Four superpeers, as deployed
 system: superpeer
 variant: described
 duration: 30s
+config: { phase: together }
 participants:
   superpeer-1: { role: superpeer, address: '10.0.1.225:8080' }
   superpeer-2: { role: superpeer, address: '10.0.1.174:8080' }

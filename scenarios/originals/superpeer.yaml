@@ -7,6 +7,7 @@ system: superpeer
 variant: described
 duration: 30s
 pace: hops
+config: { phase: together }
 participants:
   superpeer-1: { role: superpeer, host: rack-1 }
   superpeer-2: { role: superpeer, host: rack-2 }

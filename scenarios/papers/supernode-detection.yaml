@@ -9,7 +9,7 @@ variant: described
 seed: 1
 nodes: 300
 duration: 10m
-config: { supernodes: 1, filesPerNode: 0 }
+config: { supernodes: 1, filesPerNode: 0, phase: together }
 network: { latency: 50ms, requests: { transport: udp } }
 churn: { crashes: 0.5/s, from: 30s, until: 9m }
 expect:

@@ -6,7 +6,7 @@ system: supernode
 variant: described
 duration: 5m
 nodes: 12
-config: { supernodes: 3, catalogue: 30, filesPerNode: 4, wanted: [missing.txt], searchTimeout: 1s }
+config: { supernodes: 3, catalogue: 30, filesPerNode: 4, wanted: [missing.txt], searchTimeout: 1s, phase: together }
 network: { latency: { uniform: [20ms, 60ms] }, loss: 0% }
 faults: { rate: 1/min, crash: { nodes: node-1, restart: after 30s }, until: 4m }
 workload: { find: { rate: 1/s, from: 5s } }

@@ -8,7 +8,7 @@ variant: described
 traits: { rehomes: false }
 duration: 4m
 nodes: 24
-config: { superpeers: 4, numFiles: 4, catalogue: 60, topology: mesh, ttl: 1, redundancy: 1 }
+config: { superpeers: 4, numFiles: 4, catalogue: 60, topology: mesh, ttl: 1, redundancy: 1, phase: together }
 network: { latency: { uniform: [20ms, 60ms] } }
 supervise: { nodes: superpeer, after: 10s }
 faults: { at: 1m, crash: superpeer-1 }

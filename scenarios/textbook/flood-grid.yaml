@@ -6,7 +6,7 @@ system: superpeer
 variant: hardened
 duration: 4s
 participants: { ana: { role: peer, via: superpeer-25 } }
-config: { topology: grid, superpeers: 49, ttl: 3, balancer: false, pingEvery: 1m }
+config: { topology: grid, superpeers: 49, ttl: 3, balancer: false, pingEvery: 1m, phase: together }
 network: { latency: 50ms }
 script: [{ at: 1s, search: { node: ana, resource: song.mp3 } }]
 expect: [superpeers reached: 24, lookups per search: 40, duplicate lookups: 16]

@@ -6,7 +6,7 @@ system: superpeer
 variant: hardened
 duration: 4s
 nodes: 1
-config: { topology: tree, children: 3, superpeers: 40, ttl: 2, balancer: false, pingEvery: 1m }
+config: { topology: tree, children: 3, superpeers: 40, ttl: 2, balancer: false, pingEvery: 1m, phase: together }
 network: { latency: 50ms }
 script: [{ at: 1s, search: { node: peer-1, resource: song.mp3 } }]
 expect: [superpeers reached: 12, duplicate lookups: 0]

@@ -10,6 +10,7 @@ import { hasTasks } from '../recording/lesson/submission.ts';
 import type { RecordedBranch, RecordedEntry, Recording } from '../recording/recording.ts';
 import { parseYaml } from '../scenario/syntax/document.ts';
 import { isRawMap } from '../scenario/syntax/raw.ts';
+import { FIRST_WITH_RANDOM_PHASE, withFormerPhase } from './former-phase.ts';
 import { isEarlier } from './releases.ts';
 import { migrateSettingPath } from './scenario.ts';
 
@@ -20,6 +21,8 @@ interface Migration {
 }
 
 const MIGRATIONS: readonly Migration[] = [
+  // It is first, because the others move their overrides to the front in each application.
+  { before: FIRST_WITH_RANDOM_PHASE, apply: withFormerPhase },
   { before: '0.2.0', apply: withParticipants },
   { before: '0.8.0', apply: withoutLaterTraits },
   { before: '0.21.0', apply: withoutVersionOverrides },

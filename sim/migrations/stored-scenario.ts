@@ -3,6 +3,7 @@
 import type { Recording, RecordingOrigin } from '../recording/recording.ts';
 import { shortProblemText } from '../scenario/errors/problem.ts';
 import { type LoadOptions, type LoadResult, loadScenario, parseRawScenario } from '../scenario/load.ts';
+import { withFormerPhase } from './former-phase.ts';
 import { LENIENT, needsLenience } from './lenient-run.ts';
 import { withRequestIndexes } from './live-log.ts';
 import { isEarlier } from './releases.ts';
@@ -17,7 +18,7 @@ interface Opened<T> {
 }
 
 export function loadStoredScenario<T extends Stored>(given: T, options: Options): Opened<T> {
-  const { stored: read, loaded } = loadWithoutRefusedFiles(given, options);
+  const { stored: read, loaded } = loadWithoutRefusedFiles(withFormerPhase(given, options.systems), options);
   if (!loaded.ok) return { stored: read, loaded };
   const stored = read.live === undefined ? read : { ...read, live: withRequestIndexes(read.live, loaded.plan) };
   if (!isRecording(stored) || !needsLenience(stored, loaded.plan)) return { stored, loaded };

@@ -5,7 +5,7 @@ import type { AnswerKind, TypedAnswer } from '../../../sim/recording/lesson/type
 
 export type AnswerField = 'draw' | 'scenario' | 'result' | 'metric' | 'because';
 
-export interface DraftAnswer extends Readonly<Record<AnswerField, string>> {
+export interface DraftAnswer extends Readonly<Record<AnswerField, string>>, Pick<TypedAnswer, 'set'> {
   readonly kind: AnswerKind;
 }
 
@@ -14,12 +14,12 @@ export interface AnswerError {
   readonly message: string;
 }
 
-export function toDraftAnswer({ kind, draw, scenario, result = [], metric = '', because = '' }: TypedAnswer) {
+export function toDraftAnswer({ kind, draw, scenario, result = [], metric = '', because = '', set }: TypedAnswer) {
   const lines = Object.entries(draw).map(([name, how]) => `${name}: ${stringify(how, { collectionStyle: 'flow' })}`);
-  return { kind, draw: lines.join('').trim(), scenario, result: result.join(', '), metric, because };
+  return { kind, draw: lines.join('').trim(), scenario, result: result.join(', '), metric, because, set };
 }
 
-export function parseDraftAnswer({ kind, draw, scenario, ...texts }: DraftAnswer): TypedAnswer | AnswerError {
+export function parseDraftAnswer({ kind, draw, scenario, set, ...texts }: DraftAnswer): TypedAnswer | AnswerError {
   const [result, metric, because] = [texts.result, texts.metric, texts.because].map((text) => text.trim() || undefined);
   let draws: unknown;
   try {
@@ -32,6 +32,7 @@ export function parseDraftAnswer({ kind, draw, scenario, ...texts }: DraftAnswer
     ...(result && { result: result.split(/[\s,]+/) }),
     ...(metric && { metric }),
     ...(because && { because }),
+    ...(set && { set }),
   });
   if (error === undefined) return data;
   const [{ path, message }] = error.issues;

@@ -45,6 +45,8 @@ export interface Exercise {
   readonly scenario?: string | undefined;
   /** The time that its picture shows. Default: the first failure, or else the end. */
   readonly at?: TimeText | undefined;
+  /** Overrides of its scenario, as for `--set`. The student's values come after them. */
+  readonly set?: readonly string[] | undefined;
 }
 
 export type SettingValue = string | number | boolean;

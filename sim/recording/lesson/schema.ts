@@ -9,6 +9,7 @@ import { ANSWER_KINDS, type TypedAnswer } from './typed-answer.ts';
 /** YAML reads `52` as a number, and people do not expect that. */
 const text = z.union([z.string().min(1), z.number().transform(String)], { error: 'expected a text' });
 const positive = z.int().min(1);
+const overrides = z.array(z.string());
 
 /** What is wrong with the choices of a question. An issue of `zChoices` has it in `params.rule`. */
 export type ChoiceRule = 'text' | 'reason' | 'one right' | 'different';
@@ -105,6 +106,7 @@ export const zAnswer: z.ZodType<TypedAnswer> = z
     result: z.union([z.string().transform((path) => [path]), z.array(z.string())]).optional(),
     metric: z.string().optional(),
     because: text.optional(),
+    set: overrides.optional(),
   })
   .refine(({ result, metric }) => (result === undefined) !== (metric === undefined), {
     error: 'expected either `result` or `metric`',
@@ -144,6 +146,7 @@ const exercise = z.strictObject({
   solved: text.optional(),
   scenario: z.string().optional(),
   at: zTime.optional(),
+  set: overrides.optional(),
 });
 
 const name = z.string().regex(/^[\p{L}\p{N}_][\p{L}\p{N}_ .-]*$/u, {

@@ -19,6 +19,8 @@ export interface TypedAnswer {
   readonly metric?: string | undefined;
   /** How the answer is found. The student gets it after the first attempt. */
   readonly because?: string | undefined;
+  /** Overrides of its scenario, as for `--set`. */
+  readonly set?: readonly string[] | undefined;
 }
 
 /** `count` different whole numbers from a range, in ascending order; or one of an earlier draw. */

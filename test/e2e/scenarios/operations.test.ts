@@ -51,7 +51,7 @@ const ANSWERS: Readonly<Record<string, Story>> = {
     ],
   },
   news: {
-    head: 'nodes: 2\nconfig: { areas: [a, b], subscriptions: 0 }',
+    head: 'nodes: 2\nconfig: { areas: [a, b], subscriptions: 0, phase: together }',
     actions: [
       ['listAreas: { node: user1 }', 'agent1: a, b'],
       ['subscribe: { node: user1, area: a }', 'commission2: done'],

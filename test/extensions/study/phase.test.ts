@@ -1,29 +1,19 @@
-/** A study marks the time of a periodic check as having a fixed phase, unless the phase or the fault is random. */
-
-import { describe, expect, test } from 'vitest';
-import { listMarks } from '../../../extensions/study/warnings.ts';
-import { DETECTORS, SMALL } from '../../protocols/common/detectors.ts';
+import { expect, test } from 'vitest';
+import { supernode } from '../../../lib/systems.ts';
 import { toScenario } from '../../support/sim/tools.ts';
 import { runStudy } from '../support/study.ts';
 
-function listMarksOf({ system, keys, measure }, more = {}) {
-  const results = runStudy(system, toScenario(system, `${SMALL}, ${keys}`), { measure, ...more });
-  const [cell] = results.cells();
-  return listMarks(cell, results.study.measures[0]);
+/** A supernode checks every 5 s and removes a node after two misses: 5 to 10 s after its crash. */
+function measureDetectionSeconds(set = {}) {
+  const scenario = toScenario(supernode, 'nodes: 2, duration: 40s, faults: { at: 20s, crash: node-1 }');
+  const [cell] = runStudy(supernode, scenario, { measure: 'convergence time', repeat: 20, set }).cells();
+  return cell.estimates[0].mean / 1e6;
 }
 
-describe.each(DETECTORS)('$measure', (detector) => {
-  test('is marked by default, unlike a metric that does not depend on the phase', () => {
-    expect(listMarksOf(detector)).toEqual(['fixed phase']);
-    expect(listMarksOf({ ...detector, measure: 'messages sent per node' })).toEqual([]);
-  });
+test('by default, a study of a crash at a fixed time gives the mean over all phases of the health check', () => {
+  expect(Math.abs(measureDetectionSeconds() - 7.5)).toBeLessThan(1);
+});
 
-  test('is not marked if the faults come at random times', () => {
-    const keys = detector.keys.replace('at: 10s', 'rate: 1/2s, from: 2s, until: 10s');
-    expect(listMarksOf({ ...detector, keys })).toEqual([]);
-  });
-
-  test('is not marked if the phases are random', () => {
-    expect(listMarksOf(detector, { repeat: 40, set: { 'config.phase': 'random' } })).toEqual([]);
-  });
+test('with `phase: together`, a crash at the time of a check gives the best case', () => {
+  expect(measureDetectionSeconds({ 'config.phase': 'together' })).toBeCloseTo(5, 0);
 });

@@ -71,7 +71,7 @@ export function measure(
     const { value, isUnended } = measureMetric(simulation, statistics, name, null);
     return {
       value: isUnended ? Infinity : (value ?? undefined),
-      isWarned: warnings.some((warning) => warning.kind !== 'fixed phase' && warning.metrics?.includes(name)),
+      isWarned: warnings.some((warning) => warning.metrics?.includes(name)),
     };
   };
   return Object.fromEntries(metrics.map(({ name }) => [name, read(name)]));

@@ -38,7 +38,7 @@ export const cluster = fc.record({
     { loginRegisters: true },
     { queueLimit: 5 },
     { retryAfter: '200ms' },
-    { healthEvery: '3s', healthTimeout: '800ms', enrolEvery: '1500ms', phase: 'random' },
+    { healthEvery: '3s', healthTimeout: '800ms', enrolEvery: '1500ms', phase: 'together' },
     { clientTimeout: '2s', gatewayTimeout: '1500ms', databaseTimeout: '700ms' },
     { shipTimeout: '400ms', takeoverAfter: '1500ms' },
   ),

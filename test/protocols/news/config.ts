@@ -1,7 +1,7 @@
 import { news } from '../../../protocols/news/index.ts';
 
 export function configOf(variant: 'described' | 'hardened', settings: object = {}) {
-  return news.configure(news.settings.parse(settings), news.variants[variant].traits, {
+  return news.configure(news.settings.parse({ phase: 'together', ...settings }), news.variants[variant].traits, {
     variant,
     nodes: null,
     participants: [],

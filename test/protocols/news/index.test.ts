@@ -166,7 +166,7 @@ describe.each(['described', 'hardened'])('%s', (variant) => {
 
 test('the results, violations and metrics of a small run with faults', async () => {
   const scenario = `variant: described,
-    config: { users: 3, agents: 2, services: 2, replicas: 1, areas: 3, healthEvery: 2s, standby: true },
+    config: { users: 3, agents: 2, services: 2, replicas: 1, areas: 3, healthEvery: 2s, standby: true, phase: together },
     faults: [{ at: 4s, crash: { nodes: commission1, restart: after 2s } }, { at: 6s, crash: { nodes: agent1, restart: after 1s } },
       { at: 8s, crashHost: { nodes: database, restart: after 1s } }]`;
   await expectExampleRun(news, scenario);

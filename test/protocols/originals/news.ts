@@ -25,7 +25,7 @@ function cluster(settings = ''): string {
   const users = 'u1: { subscriptions: [] }, u2: { subscriptions: [] }, admin: { admin: true }';
   const servers = 'agent: { role: agent }, db: { role: database }';
   const services = 'c1: { role: node, replicas: 1 }, c2: { role: node, replicas: 1 }';
-  return `config: { areas: [${AREAS}], ${settings} }, participants: { ${users}, ${servers}, ${services} }`;
+  return `config: { areas: [${AREAS}], phase: together, ${settings} }, participants: { ${users}, ${servers}, ${services} }`;
 }
 
 const START = [

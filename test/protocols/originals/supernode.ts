@@ -27,8 +27,8 @@ const describe: DescribeResult = (outcome, nameOf) => {
 const SUPERNODES = 's1: { role: supernode }, s2: { role: supernode }';
 const NODES = `a1: { supernode: s1, files: [a1.txt, both.txt] }, a2: { supernode: s2, files: [a2.txt] },
   b1: { supernode: s1, files: [b1.txt, both.txt] }`;
-const TWO = `participants: { ${SUPERNODES}, ${NODES} }`;
-const THREE = `participants: { ${SUPERNODES}, s3: { role: supernode }, ${NODES}, a3: { supernode: s3, files: [a3.txt] } }`;
+const TWO = `config: { phase: together }, participants: { ${SUPERNODES}, ${NODES} }`;
+const THREE = `config: { phase: together }, participants: { ${SUPERNODES}, s3: { role: supernode }, ${NODES}, a3: { supernode: s3, files: [a3.txt] } }`;
 
 const find = (atSeconds: number, node: string, file: string, program: string, difference?: Difference) =>
   ask(atSeconds, node, `find resource: ${file}`, program, difference);

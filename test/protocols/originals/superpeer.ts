@@ -30,7 +30,7 @@ function network(superpeers: readonly string[], peers: readonly string[]): strin
     ...superpeers.map((name) => `${name}: { role: superpeer }`),
     ...peers.map((name) => `${name}: { via: s${name[1]}, files: [${name}.txt] }`),
   ];
-  return `config: { balancer: false }, participants: { ${participants.join(', ')} }`;
+  return `config: { balancer: false, phase: together }, participants: { ${participants.join(', ')} }`;
 }
 
 const TWO = network(['s1', 's2'], ['a1', 'a2', 'b1']);

@@ -25,7 +25,7 @@ export const options = settingsOrDefaults(
   { searchTimeout: '500ms' },
   { requestTimeout: '1s' },
   { retryEvery: '2s' },
-  { phase: 'random' },
+  { phase: 'together' },
 );
 
 /** A client asks a node for a file. */

@@ -200,7 +200,7 @@ describe('with random faults', () => {
 
 test('the results, violations and metrics of a small run with faults', async () => {
   const scenario = `variant: described, nodes: 4,
-    config: { catalogue: 6, filesPerNode: 2, healthEvery: 2s, forgottenAfter: 3s },
+    config: { catalogue: 6, filesPerNode: 2, healthEvery: 2s, forgottenAfter: 3s, phase: together },
     faults: [{ at: 4s, crash: { nodes: node-1, restart: after 7s } },
       { at: 5s, crash: { nodes: supernode-2, restart: after 1s } }, { at: 8s, leave: node-2 }]`;
   await expectExampleRun(supernode, scenario);

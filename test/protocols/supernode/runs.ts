@@ -33,7 +33,7 @@ export const DEMONSTRATION: Parts = {
 };
 
 export function configOf(variant: Variant, traits: Traits = {}, settings: Readonly<Record<string, unknown>> = {}) {
-  return planOf(supernode, { ...DEMONSTRATION, variant, traits, settings }).config;
+  return planOf(supernode, { ...DEMONSTRATION, variant, traits, settings: { phase: 'together', ...settings } }).config;
 }
 
 /** The id of the file of that name, unless it was given another content. */

@@ -15,7 +15,7 @@ export const SUPERPEERS = ['superpeer-1', 'superpeer-2', 'superpeer-3', 'superpe
 
 const POLICIES = [{ balancer: false }, { balance: 'leastLoaded' }, { strikes: 1 }, { transferTime: '0s' }];
 const TIMES = [
-  { pingTimeout: '800ms', keepAliveEvery: '1500ms', peerPingEvery: '1500ms', phase: 'random' },
+  { pingTimeout: '800ms', keepAliveEvery: '1500ms', peerPingEvery: '1500ms', phase: 'together' },
   { requestTimeout: '800ms', retryEvery: '1s' },
 ];
 

@@ -9,7 +9,7 @@ import { type Parts, type Run, run as runSystem } from '../../support/protocols/
 export type Variant = 'described' | 'hardened';
 
 export function configOf(variant: Variant, settings: Readonly<Record<string, unknown>> = {}, traits: Traits = {}) {
-  return planOf(superpeer, { variant, traits, settings }).config;
+  return planOf(superpeer, { variant, traits, settings: { phase: 'together', ...settings } }).config;
 }
 
 export function run(parts: Parts, freeze = false): Run<SuperpeerTypes, JudgeState> {

@@ -10,14 +10,15 @@ const recordingOf = (engine: string, text: string, more = {}) => ({
   ...more,
 });
 
-const HARDENED = 'system: superpeer\nvariant: hardened';
+const HARDENED = 'system: superpeer\nvariant: hardened\nconfig: { phase: random }';
+const NEWS = 'system: news\nconfig: { phase: random }';
 
 test.each([
   [
     '0.1.0',
     'system: supernode\nnodes: 1\nconfig: { files: { ana: [a.txt] } }',
     [],
-    ['config.files=', 'nodes=', 'participants={"ana":{"files":["a.txt"]}}'],
+    ['config.files=', 'nodes=', 'participants={"ana":{"files":["a.txt"]}}', 'config.phase=together'],
   ],
   ['0.6.0', HARDENED, ['nodes=3'], ['traits.spreadsTransfers=false', 'nodes=3']],
   ['0.6.0', HARDENED, ['variant=described'], ['variant=described']],
@@ -26,7 +27,7 @@ test.each([
   ['0.20.0', 'system: gossip\nnodes: 8\nfaults: { at: 1s, join: 4 }', [], ['config.listed=8']],
   ['0.20.0', 'system: gossip\nchurn: [{ joins: 1/s }]', ['nodes=3'], ['config.listed=3', 'nodes=3']],
   ['0.20.0', 'system: gossip\nconfig: { listed: 9 }\nfaults: { at: 1s, join: 4 }', [], []],
-  ['0.20.0', 'system: news', ['config.commissions=1'], ['config.services=1']],
+  ['0.20.0', NEWS, ['config.commissions=1'], ['config.services=1']],
   ['0.20.0', 'system: shop', ['config.commissions=1'], ['config.commissions=1']],
 ])(
   'a recording of %s with %j and the overrides %j gets %j, also the second time',
@@ -45,7 +46,7 @@ test.each(['0.20.0', ''])('the entries of release %j get today’s panels and jo
     ],
   });
   const whole = (each: object) =>
-    recordingOf(engine, 'system: news', {
+    recordingOf(engine, NEWS, {
       ...each,
       lecture: { earlier: [each], later: [each] },
       sheet: { branch: each },

@@ -33,16 +33,16 @@ script: [ { at: 4s, lookup: { node: '2', key: 45 } } ]
 ${SMALL_RUN}`,
   supernode: `system: supernode
 nodes: 6
-config: { supernodes: 2, catalogue: 12, filesPerNode: 2 }
+config: { supernodes: 2, catalogue: 12, filesPerNode: 2, phase: together }
 workload: [ { find: { rate: 1/s, from: 2s } } ]
 ${SMALL_RUN}`,
   superpeer: `system: superpeer
 nodes: 6
-config: { superpeers: 2, catalogue: 12, numFiles: 2 }
+config: { superpeers: 2, catalogue: 12, numFiles: 2, phase: together }
 workload: [ { search: { rate: 1/s, from: 2s } } ]
 ${SMALL_RUN}`,
   news: `system: news
-config: { users: 3, services: 2, replicas: 2, areas: 2 }
+config: { users: 3, services: 2, replicas: 2, areas: 2, phase: together }
 workload: [ { publish: { rate: 1/s } } ]
 ${SMALL_RUN}`,
   gossip: `system: gossip

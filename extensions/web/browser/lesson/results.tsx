@@ -7,7 +7,7 @@ import type { ExerciseView } from '../worker/lesson-view.ts';
 import { Markup } from './markup.tsx';
 
 export function Results({ exercise }: { readonly exercise: ExerciseView }) {
-  const { goal, seeds, tries, trying, hint, solved, scenario } = exercise;
+  const { goal, seeds, tries, trying, hint, solved, scenario, set } = exercise;
   const last = tries.at(-1);
   const runs = trying === null ? last?.runs : undefined;
   const missed = runs?.find(({ passed }) => !passed);
@@ -46,7 +46,7 @@ export function Results({ exercise }: { readonly exercise: ExerciseView }) {
           </p>
         )}
       </div>
-      {last !== undefined && <Attempts tries={tries} scenario={scenario} />}
+      {last !== undefined && <Attempts tries={tries} scenario={scenario} set={set} />}
       <details>
         <summary>{t('The scenario')}</summary>
         <pre>{scenario}</pre>
@@ -55,7 +55,7 @@ export function Results({ exercise }: { readonly exercise: ExerciseView }) {
   );
 }
 
-function Attempts({ tries, scenario }: Pick<ExerciseView, 'tries' | 'scenario'>) {
+function Attempts({ tries, scenario, set }: Pick<ExerciseView, 'tries' | 'scenario' | 'set'>) {
   return (
     <table className="tries">
       <thead>
@@ -76,7 +76,7 @@ function Attempts({ tries, scenario }: Pick<ExerciseView, 'tries' | 'scenario'>)
               <td>{each.changes.map((change) => change.replace(/^(config|traits)\./, '')).join(', ') || t('none')}</td>
               <td>{t('{n} of {all}', { n: each.passed, all: each.runs.length })}</td>
               <td>{each.runs[0].messages.toLocaleString(document.documentElement.lang)}</td>
-              <td>{site !== undefined && <WatchButton attempt={each} scenario={scenario} />}</td>
+              <td>{site !== undefined && <WatchButton attempt={each} scenario={scenario} set={set} />}</td>
             </tr>
           ))
           .reverse()}
@@ -89,9 +89,11 @@ function Attempts({ tries, scenario }: Pick<ExerciseView, 'tries' | 'scenario'>)
 function WatchButton({
   attempt: { values, runs },
   scenario,
+  set,
 }: {
   readonly attempt: AttemptView;
   readonly scenario: string;
+  readonly set: readonly string[];
 }) {
   const watch = async () => {
     const { seed } = runs.find(({ passed }) => !passed) ?? runs[0];
@@ -99,7 +101,7 @@ function WatchButton({
       engine: version ?? '',
       scenario: { file: 'exercise.yaml', text: scenario },
       seed: String(seed),
-      overrides: toOverrides(values),
+      overrides: [...set, ...toOverrides(values)],
       recording: null,
       event: null,
       fingerprint: null,

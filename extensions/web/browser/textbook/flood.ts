@@ -10,7 +10,7 @@ const writeFlood = (topology: string, nodes: number, start: number, ttl: number)
 variant: hardened
 duration: 4s
 participants: { client: { role: peer, via: superpeer-${start} } }
-config: { topology: ${topology}, superpeers: ${nodes}, ttl: ${ttl}, balancer: false, searchDeadline: 5s }
+config: { topology: ${topology}, superpeers: ${nodes}, ttl: ${ttl}, balancer: false, searchDeadline: 5s, phase: together }
 network: { latency: 50ms }
 script: [{ at: 1s, search: { node: client, resource: song.mp3 } }]`;
 

@@ -34,7 +34,7 @@ export function toLessonView(progress: LessonProgress) {
     isOver: state.isOver,
     explains: explainsNext(progress),
     nextAction: nextActionFor(lesson, state),
-    exercise: panel && exercise && { ...panel, scenario: exercise.scenario, goal, trying },
+    exercise: panel && exercise && { ...panel, scenario: exercise.scenario, set: exercise.set ?? [], goal, trying },
     next: details.next ?? null,
     leaves: state.leaves,
     work: state.work,

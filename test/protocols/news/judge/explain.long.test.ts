@@ -58,7 +58,15 @@ test('each bad answer and violated property is explained', async () => {
     variant: 'described',
     durationUs: 10 * SECOND,
     network: { latency: { kind: 'constant', us: 5 * MILLISECOND } },
-    settings: { users: 2, services: 1, replicas: 1, areas: 1, giveUpAfter: '2s', clientTimeout: '1s' },
+    settings: {
+      users: 2,
+      services: 1,
+      replicas: 1,
+      areas: 1,
+      giveUpAfter: '2s',
+      clientTimeout: '1s',
+      phase: 'together',
+    },
   } as const;
   await expect(whyInAll(news, common, CASES)).toMatchFileSnapshot('testdata/why.txt');
 });

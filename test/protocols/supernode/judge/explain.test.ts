@@ -138,6 +138,7 @@ test.runIf(isLong)('each bad answer and violated property is explained', async (
     participants: nodesWith({ 'node-1': [], 'node-2': ['song'], 'node-3': ['text'] }),
     durationUs: 12 * SECOND,
     network: { latency: { kind: 'constant', us: 50 * MILLISECOND } },
+    settings: { phase: 'together' },
   } as const;
   await expect(whyInAll(supernode, common, CASES)).toMatchFileSnapshot('testdata/why.txt');
 });

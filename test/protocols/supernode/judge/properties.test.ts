@@ -23,7 +23,7 @@ describe('properties', () => {
     // It changes to the second supernode while the first one is paused.
     const script = `{ at: 1s, pause: { nodes: supernode-1, for: 8s } }, { at: 1s, register: { node: ana } },
       { at: 4s, crash: ana }`;
-    const ghosts = (us: number) => moment(us, script, 'variant: hardened,').judged.ghosts;
+    const ghosts = (us: number) => moment(us, script, 'variant: hardened, config: { phase: together },').judged.ghosts;
     expect(ghosts(4 * SECOND)).toEqual([0, 1].map((supernode) => ({ node: ANA, supernode, sinceUs: 4 * SECOND })));
     expect(ghosts(11 * SECOND)).toEqual([{ node: ANA, supernode: 0, sinceUs: 4 * SECOND }]);
   });

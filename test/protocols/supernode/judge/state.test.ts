@@ -80,6 +80,7 @@ describe('dead nodes in an index', () => {
     const { ghosts, detection, falseRemovals } = moment(
       11 * SECOND,
       '{ at: 1s, crash: zoe }, { at: 6s, crash: ana }',
+      'config: { phase: together },',
     ).judged;
     expect(ghosts).toEqual([{ ...ana, sinceUs: 6 * SECOND }]);
     expect(falseRemovals).toBe(0);

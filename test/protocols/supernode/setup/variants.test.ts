@@ -147,7 +147,7 @@ describe('a lost query: nothing is sent again', () => {
 const deadHolder: Parts = {
   participants: nodesWith({ 'node-1': ['wanted.txt'], 'node-2': [], 'node-3': ['wanted.txt'] }),
   durationUs: 30 * SECOND,
-  settings: { supernodes: 1 },
+  settings: { supernodes: 1, phase: 'together' },
   network: steady,
   actions: [
     at(10.5 * SECOND, crashHost('node-1')),

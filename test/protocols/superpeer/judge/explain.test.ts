@@ -68,7 +68,7 @@ test.runIf(isLong)('each bad answer and violated property is explained', async (
     participants: peers(4, { 'peer-2': ['song'] }),
     durationUs: 10 * SECOND,
     network: { latency: { kind: 'constant', us: 50 * MILLISECOND } },
-    settings: { numFiles: 0 },
+    settings: { numFiles: 0, phase: 'together' },
   } as const;
   await expect(whyInAll(superpeer, common, CASES)).toMatchFileSnapshot('testdata/why.txt');
 });

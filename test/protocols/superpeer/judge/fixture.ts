@@ -8,7 +8,7 @@ export const [ZOE, ANA, EVA] = [3, 4, 5];
 export function moment(us: number, script = '', config = '', more = '') {
   const participants = `participants: {
     zoe: { files: [z, a], via: superpeer-1 }, ana: { files: [b], via: superpeer-1 }, eva: { files: [c], via: superpeer-2 } }`;
-  const scenario = `duration: 2m, ${more} config: { superpeers: 2, ${config} }, ${participants}, script: [${script}]`;
+  const scenario = `duration: 2m, ${more} config: { superpeers: 2, phase: together, ${config} }, ${participants}, script: [${script}]`;
   const now = momentOf(superpeer, scenario, us);
   const { world, judged } = now;
   const rate = (operation: SuperpeerOperation, outcome: SuperpeerOutcome | null, startUs = us, atStart = judged) =>

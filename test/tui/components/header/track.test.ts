@@ -5,7 +5,7 @@ import { at, openScenario } from '../../../support/ui/open-scenario.ts';
 /** Each cell is a second. The service crashes at 10 s, and the agents notice that within a health check. */
 function open(config: string) {
   const run = openScenario(
-    `{ system: news, variant: hardened, nodes: 2, duration: 40s, config: { ${config} },
+    `{ system: news, variant: hardened, nodes: 2, duration: 40s, config: { phase: together, ${config} },
     network: { latency: 10ms }, faults: { at: 10s, crash: commission1 } }`,
   );
   const draw = () => drawTrack(run.view(), 40, { omitsChurn: true });
