@@ -97,10 +97,11 @@ describe('runs in lockstep', () => {
     expect(both.finished).toBe(true);
   });
 
-  test('check all rules only if they are asked to, and a digest always does', () => {
-    const both = new Lockstep(playableFromPlan(changesItsState), playableFromPlan(changesItsState, true));
+  test('check a plan with strict: false only if they are asked to, and a digest always does', () => {
+    const lenient = { ...changesItsState, strict: false };
+    const both = new Lockstep(playableFromPlan(lenient), playableFromPlan(lenient, true));
     both.play();
     expect([both.left, both.right].map(({ simulation }) => simulation.breakdown !== null)).toEqual([false, true]);
-    expect(digestRun(changesItsState).events).toBe(2);
+    expect(digestRun(lenient).events).toBe(2);
   });
 });
