@@ -8,17 +8,17 @@ import { findRevealingCoolDown } from '../../report/expectations/pending-results
 import { planFromRaw } from '../runs/run.ts';
 import { addCoolDown, runPatiently } from './patience.ts';
 
-export const runWithPending: typeof runPatiently = (base, plan, draw, options) => {
+export const runWithPending: typeof runPatiently = (base, plan, draw, options, checksResults) => {
   let coolDownUs = null as number | null;
   const inspect = (simulation: Simulation) => {
     options.inspect?.(simulation);
     coolDownUs = findRevealingCoolDown(simulation);
   };
-  const first = runPatiently(base, plan, draw, { ...options, inspect });
+  const first = runPatiently(base, plan, draw, { ...options, inspect }, checksResults);
   if (first.failures.length > 0 || coolDownUs === null) return first;
   const revealing = { coolDownUs };
   const cooled = addCoolDown(draw(), revealing);
   const { observer: _observer, inspect: _inspect, ...limits } = options;
-  const second = runPatiently(base, planFromRaw(cooled, options.systems), () => cooled, limits);
+  const second = runPatiently(base, planFromRaw(cooled, options.systems), () => cooled, limits, checksResults);
   return { ...second, failures: second.failures.map((failure) => ({ ...failure, ...revealing })) };
 };

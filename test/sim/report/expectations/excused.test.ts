@@ -68,7 +68,7 @@ describe.each([
   ['a pause', at5s({ pause: 'b' })],
   ['a NAT', { network: { nat: { nodes: 'b' } } }],
   ['a full disk', at5s({ disk: { nodes: 'b', writes: 'refused' } })],
-  ['repeated crashes', { faults: [{ every: '5s', crash: { nodes: 'b', restart: '1s' } }] }],
+  ['repeated crashes', { faults: [{ rate: '0.2/s', crash: { nodes: 'b', restart: '1s' } }] }],
   ['half of the processes down', at5s({ crash: ['b', 'c', 'd'] })],
   ['a role without a live process', at5s({ crash: 'z' })],
 ])('with %s', (_, excuse) => {
