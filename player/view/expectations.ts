@@ -2,6 +2,7 @@
 import { type Expectation, formatDuration, type Simulation } from '../../sim/index.ts';
 import { evaluateExpectations } from '../../sim/report/expectations/assess.ts';
 import { expectsViolation, type RequirementStatus } from '../../sim/report/expectations/requirement.ts';
+import type { ExpectationResult } from '../../sim/report/expectations/result.ts';
 import type { RunStatistics } from '../../sim/report/metrics/statistics.ts';
 import { deadlineStartText } from '../../sim/scenario/deadlines.ts';
 import type { Rating } from '../playback/log-entry.ts';
@@ -16,9 +17,10 @@ export interface ExpectationStatus {
   readonly property: string | null;
 }
 
-/** Whether the expectation fails by the run as a whole, and not at one event. */
-export function hasNoEvent({ requirement }: Expectation): boolean {
-  return requirement.kind === 'bounds' || requirement.kind === 'sometimes';
+/** Whether the expectation fails by the run as a whole or after its end, and not at one of its events. */
+export function hasNoEvent({ requirement, result, firstViolatedUs }: ExpectationResult): boolean {
+  if (requirement === 'bounds' || requirement === 'sometimes') return true;
+  return result === 'failed' && firstViolatedUs === null && !expectsViolation(requirement);
 }
 
 /** Whether an expectation has failed, and all those that have are without an event. */
@@ -29,19 +31,18 @@ export function hasOnlyMissedBounds(statuses: readonly ExpectationStatus[]): boo
 
 export function listExpectationStatuses(simulation: Simulation, numbers: RunStatistics): readonly ExpectationStatus[] {
   const { breakdown } = simulation;
-  const expected = evaluateExpectations(simulation, numbers).map(
-    ({ subject, requirement, standing, brief, couldNotFail, limitedBy }, index) => {
-      const isShown = expectsViolation(requirement);
-      const note = couldNotFail === null ? brief : `could not have failed: ${couldNotFail}`;
-      return {
-        // "no zombie: violated" would read like a failure.
-        text: isShown ? subject : describeExpectation(simulation.plan.expect[index]),
-        rating: isShown && RATINGS[standing] === 'right' ? 'shown' : RATINGS[standing],
-        property: hasNoEvent(simulation.plan.expect[index]) ? null : subject,
-        note: [note, limitedBy ?? ''].filter((part) => part !== '').join('; '),
-      };
-    },
-  );
+  const expected = evaluateExpectations(simulation, numbers).map((result, index) => {
+    const { subject, requirement, standing, brief, couldNotFail, limitedBy } = result;
+    const isShown = expectsViolation(requirement);
+    const note = couldNotFail === null ? brief : `could not have failed: ${couldNotFail}`;
+    return {
+      // "no zombie: violated" would read like a failure.
+      text: isShown ? subject : describeExpectation(simulation.plan.expect[index]),
+      rating: isShown && RATINGS[standing] === 'right' ? 'shown' : RATINGS[standing],
+      property: hasNoEvent(result) ? null : subject,
+      note: [note, limitedBy ?? ''].filter((part) => part !== '').join('; '),
+    };
+  });
   if (breakdown === null) return expected;
   return [
     {

@@ -36,3 +36,16 @@ test('expectations are shown in plain words, with what "why?" can explain', () =
     }
   `);
 });
+
+test('a violation after the end is shown, and "why?" is then about the whole run', () => {
+  const text = `system: chord
+nodes: 16
+duration: 6s
+config: { rpcTimeout: 1500ms }
+network: { latency: 200ms }
+workload: { lookup: 20/s }
+faults: { at: 5400ms, crash: any 8 }
+expect: { correct results: always }`;
+  const note = expect.stringContaining('after the end');
+  expect(viewAt(text, 6).expectations).toMatchObject([{ rating: 'wrong', property: null, note }]);
+});
