@@ -5,7 +5,7 @@
 import { findCounted, findMetric } from '../../contract/metric-table.ts';
 import type { FaultTally } from '../../engine/environment/actions.ts';
 import type { Simulation } from '../../engine/simulation.ts';
-import type { Action, Plan } from '../../scenario/plan.ts';
+import type { FaultRate, Plan, TimedAction } from '../../scenario/plan.ts';
 import type { OperationsReport } from '../metrics/operations.ts';
 import type { Lack } from './lack.ts';
 
@@ -27,7 +27,7 @@ export function listEntryOutcomes(
     const tally = faults[index];
     if (tally.struck === 0 || ('afterEvent' in entry && entry.afterEvent !== null)) return [];
     const { action } = entry;
-    const lack = findSharedHost(tally, simulation) ?? findObstacle(action, tally, plan, operations);
+    const lack = findSharedHost(tally, simulation) ?? findObstacle(entry, tally, plan, operations);
     return { kind: action.kind === 'operation' ? action.name : action.kind, hasChanged: tally.changed > 0, lack };
   });
   return [...outcomes, ...listChurnOutcomes(simulation)];
@@ -54,15 +54,18 @@ function findSharedHost(tally: FaultTally, { world }: Simulation): Lack | null {
 const REMEDY = 'Change the entry or its time, or remove it.';
 
 function findObstacle(
-  action: Action,
+  entry: TimedAction | FaultRate,
   tally: FaultTally,
   plan: Plan,
   operations: readonly OperationsReport[],
 ): Lack | null {
+  const { action } = entry;
   const { obstacle, changed } = tally;
   if (obstacle === undefined) return null;
   if (action.kind === 'join' || action.kind === 'scale') return toLack(tally, obstacle.why, REMEDY);
-  if (changed > 0) return null;
+  // A fault at random times may find no victim by chance, just as it may never strike.
+  const isRandom = 'perSecond' in entry && entry.everyUs === undefined;
+  if (changed > 0 || isRandom) return null;
   if (action.kind !== 'operation') return toLack(tally, obstacle.why, REMEDY);
   if (obstacle.isUnserved && countsUnserved(action.name, plan)) return null;
   // A refusal is the system's own behaviour. It spoils the run only if no other such operation began.

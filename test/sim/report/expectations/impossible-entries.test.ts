@@ -34,6 +34,7 @@ test.each([
   after('crash: all', 'crash: any'),
   after('crash: n2', 'addFile: { node: all, file: a }'),
   'faults: { at: 1s, scale: { peers: 3 } }',
+  'faults: [{ at: 0, crash: n2 }, { rate: 1/s, pause: { nodes: n2, for: 1s } }]',
   'faults: [{ at: 5s, crash: n2 }, { every: 2s, pause: { nodes: n2, for: 1s } }]',
 ])('%s is only needless, or was carried out', (keys) => {
   expect(failuresOf(keys)).toEqual([]);
