@@ -101,7 +101,7 @@ export const newsJudges: Judges = {
     variant: 'hardened',
     durationUs: 40 * SECOND,
     network: { latency: { kind: 'constant', us: 5 * MILLISECOND } },
-    settings: { users: 4, replicas: 1 },
+    settings: { users: 4, replicas: 1, phase: 'together' },
   },
 
   properties: {

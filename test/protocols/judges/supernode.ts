@@ -41,7 +41,7 @@ const film = idFor('film.avi');
 
 export const supernodeJudges: Judges = {
   system,
-  parts: { ...DEMONSTRATION, durationUs: MINUTE },
+  parts: { ...DEMONSTRATION, settings: { ...DEMONSTRATION.settings, phase: 'together' }, durationUs: MINUTE },
 
   properties: {
     'indexes accurate': {

@@ -56,7 +56,7 @@ export const superpeerJudges: Judges = {
     participants: peers(8, { 'peer-1': [], 'peer-2': ['film'], 'peer-3': [], 'peer-4': [], 'peer-5': [] }),
     variant: 'hardened',
     durationUs: MINUTE,
-    settings: { catalogue: 40, numFiles: 3 },
+    settings: { catalogue: 40, numFiles: 3, phase: 'together' },
   },
 
   properties: {
