@@ -2,12 +2,18 @@
 import { sumOf } from '../base/collections.ts';
 import { MINUTE, SECOND } from '../base/time.ts';
 import type { ConfigureSetup } from '../contract/system.ts';
-import type { Action, FaultRate } from './plan.ts';
-import type { PlanParts } from './plan-of.ts';
+import type { Action, ChurnPlan, FaultRate, TimedAction } from './plan.ts';
+
+interface Entries {
+  readonly actions?: readonly (Pick<TimedAction, 'action'> & Partial<TimedAction>)[];
+  readonly faultRates?: readonly (Pick<FaultRate, 'action'> & Repetition)[];
+  readonly churn?: readonly Partial<ChurnPlan>[];
+  readonly durationUs?: number;
+}
 
 /** A join that was injected by hand does not count: its replay must begin as the run itself did. */
-export function describeGrowth(parts: PlanParts): Pick<ConfigureSetup, 'joins' | 'sizes'> {
-  const { actions = [], faultRates = [], churn = [], durationUs = MINUTE } = parts;
+export function describeGrowth(entries: Entries): Pick<ConfigureSetup, 'joins' | 'sizes'> {
+  const { actions = [], faultRates = [], churn = [], durationUs = MINUTE } = entries;
   const planned = actions
     .filter(({ afterEvent = null }) => afterEvent === null)
     .toSorted((a, b) => (a.atUs ?? 0) - (b.atUs ?? 0));
