@@ -15,6 +15,7 @@ import { overdueAfterUs } from '../../scenario/deadlines.ts';
 import { isInWindow, measuredTime } from '../../scenario/measured.ts';
 import type { Plan, TimeWindow } from '../../scenario/plan.ts';
 import { countUnfinished, nameOperation, type OperationsReport } from './operations.ts';
+import type { MeasuredWindow } from './pending.ts';
 import { collectStatistics, type RunStatistics } from './statistics.ts';
 
 /** With a long `overdue`, a request that hangs could keep a large run going for hours. */
@@ -128,23 +129,33 @@ export function collectSettledStatistics(
   window?: TimeWindow,
   atEnd = collectStatistics(simulation, window),
 ): RunStatistics {
-  if (!simulation.finished || simulation.breakdown !== null) return atEnd;
+  return readSettled({ simulation, window, statistics: atEnd }, (settled) => settled);
+}
+
+/** Calls `read` with those statistics, while the run has the ended operations that they count. */
+export function readSettled<Value>(
+  { simulation, window, statistics: atEnd }: MeasuredWindow,
+  read: (settled: RunStatistics) => Value,
+): Value {
+  if (!simulation.finished || simulation.breakdown !== null) return read(atEnd);
   const kinds = atEnd.operations.filter(isBiased).map(({ operation }) => operation);
   const time = window ?? measuredTime(simulation.plan);
   const awaited = listAwaited(
     simulation,
     ({ operation, startUs }) => kinds.includes(operation.kind) && isInWindow(startUs, time),
   );
-  if (awaited.length === 0) return atEnd;
-  const settled = playOut(simulation, awaited, prepareStatistics(simulation, atEnd, window)).value;
-  if (settled === undefined) return atEnd;
-  // The metrics of pending operations describe the end of the run.
-  const operations = settled.operations.map((later) => {
-    const { pending = 0, oldestPendingUs = 0 } =
-      atEnd.operations.find((each) => each.operation === later.operation) ?? {};
-    return { ...later, pending, oldestPendingUs };
+  if (awaited.length === 0) return read(atEnd);
+  const collectLater = prepareStatistics(simulation, atEnd, window);
+  return playOut(simulation, awaited, () => read(keepPending(collectLater(), atEnd))).value ?? read(atEnd);
+}
+
+/** The metrics of pending operations describe the end of the run. */
+function keepPending(later: RunStatistics, atEnd: RunStatistics): RunStatistics {
+  const operations = later.operations.map((report) => {
+    const before = atEnd.operations.find(({ operation }) => operation === report.operation);
+    return { ...report, pending: before?.pending ?? 0, oldestPendingUs: before?.oldestPendingUs ?? 0 };
   });
-  return { ...settled, operations };
+  return { ...later, operations };
 }
 
 /** Unfinished operations distort nothing if they have merely begun just before the end. The slow ones do. */
