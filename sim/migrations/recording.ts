@@ -10,7 +10,7 @@ import { hasTasks } from '../recording/lesson/submission.ts';
 import type { RecordedBranch, RecordedEntry, Recording } from '../recording/recording.ts';
 import { parseYaml } from '../scenario/syntax/document.ts';
 import { isRawMap } from '../scenario/syntax/raw.ts';
-import { FIRST_WITH_RANDOM_PHASE, withFormerPhase } from './former-phase.ts';
+import { FIRST_WITH_RANDOM_PHASE, isFormerPhase, withFormerPhase } from './former-phase.ts';
 import { isEarlier } from './releases.ts';
 import { migrateSettingPath } from './scenario.ts';
 
@@ -43,6 +43,13 @@ export function migrateRecording(recording: Recording): Recording {
   if (recording.engine === '') return withTodaysEntries(recording);
   const due = MIGRATIONS.filter(({ before }) => isEarlier(recording.engine, before));
   return due.reduce((each, { apply }) => apply(each), recording);
+}
+
+/** Whether a migration writes this override of a stored run, so that it is no edit of its author. */
+export function isFromMigration(override: string, recording: Recording): boolean {
+  if (isFormerPhase(override, recording)) return true;
+  const overrides = recording.overrides.filter((each) => each !== override);
+  return migrateRecording({ ...recording, overrides }).overrides.includes(override);
 }
 
 /** `participants` has replaced `nodes` and `config.files`. */

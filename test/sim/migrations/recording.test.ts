@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import packageJson from '../../../package.json' with { type: 'json' };
-import { migrateRecording, withoutFormerKeys } from '../../../sim/migrations/recording.ts';
+import { isFromMigration, migrateRecording, withoutFormerKeys } from '../../../sim/migrations/recording.ts';
 
 const recordingOf = (engine: string, text: string, more = {}) => ({
   engine,
@@ -57,6 +57,18 @@ test.each(['0.20.0', ''])('the entries of release %j get today’s panels and jo
 test('a recording of this release stays as it is', () => {
   const recording = recordingOf(packageJson.version, HARDENED, { overrides: ['version=0.6.0'] });
   expect(migrateRecording(recording)).toBe(recording);
+});
+
+test.each([
+  ['0.20.0', 'config.listed=8', true],
+  ['0.20.0', 'config.listed=20', false],
+  ['0.20.0', 'config.fanout=2', false],
+  [packageJson.version, 'config.listed=8', false],
+])('in a recording of %s, the override %s is from a migration: %s', (engine, override, expected) => {
+  const recording = recordingOf(engine, 'system: gossip\nnodes: 8\nfaults: { at: 1s, join: 4 }', {
+    overrides: [override],
+  });
+  expect(isFromMigration(override, recording)).toBe(expected);
 });
 
 test('a lesson loses only the key `replaces`', () => {
