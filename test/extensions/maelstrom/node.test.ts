@@ -51,10 +51,10 @@ test.each([
   expect(runTest(program, ECHO)[rule]).toMatch(message);
 });
 
-test('late, repeated and empty lines do no harm', () => {
+test('late and repeated responses do no harm', () => {
   const program = afterInit((m) => {
     const response = ok(m, { echo: m.body.echo });
-    return [...(m.body.msg_id > 1 ? [ok(m, { in_reply_to: 1 })] : []), '', response, response];
+    return [...(m.body.msg_id > 1 ? [ok(m, { in_reply_to: 1 })] : []), response, response];
   });
   expect(runTest(program, { ...ECHO, availability: 1 })).toEqual({});
 });
@@ -125,7 +125,7 @@ test('the message ids of a client and its final polls go on across a restart of 
   const program = afterInit((m) => {
     if (m.body.type === 'send') seen.ids.push(m.body.msg_id);
     else seen.keys.push(...Object.keys(m.body.offsets));
-    return [ok(m, { offset: 0, msgs: {} })];
+    return [ok(m, m.body.type === 'send' ? { offset: 0 } : { msgs: {} })];
   });
   const script = ['1', '2'].map((key) => ({ at: `${key}s`, send: { node: 'n0', key, msg: 0 } }));
   const faults = [{ at: '1.2s', crash: { nodes: 'n0', restart: 'after 100ms' } }];

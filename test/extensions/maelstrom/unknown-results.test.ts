@@ -22,7 +22,8 @@ const CASES = [
 describe.each(CASES)('%s', (workload, write, read, withEffect, withoutEffect) => {
   function isValid(code: number, response: object): boolean {
     let requests = 0;
-    const program = scriptedProgram((m) => [ok(m, [{}, { type: 'error', code }][requests++] ?? response)]);
+    const respond = (type: string) => [{}, { type: 'error', code }][requests++] ?? (type in read ? response : {});
+    const program = scriptedProgram((m) => [ok(m, respond(m.body.type))]);
     const script = [write, read].map((request, index) => ({ at: `${index + 1}s`, ...request }));
     const { 'serves requests': _, ...violated } = runTest(program, { workload, nodes: 1 }, 1, { workload: [], script });
     return Object.keys(violated).length === 0;

@@ -23,7 +23,7 @@ function attend(stop: number, figures?: StepFigures) {
       ? { ...step, sequence: undefined, compare: undefined, ...figures }
       : step,
   );
-  const { plan, scenario } = loadText(lesson.scenario.text);
+  const { plan, scenario } = loadText(lesson.scenario.text, { overrides: lesson.overrides });
   const clock = new TestClock();
   const session = openSession({
     plan,

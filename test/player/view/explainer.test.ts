@@ -237,7 +237,9 @@ it('names the contract violation of a system that changes a Set in its state, an
     ...greeter.machine.handle(state, input, ctx),
     seen: (state.seen ?? new Set()).add(ctx.nowUs),
   });
-  const { act } = openWith(EXPECTING, { roles: { greeter: { ...greeter, machine: { ...greeter.machine, handle } } } });
+  const { act } = openWith(`${EXPECTING}\nstrict: false`, {
+    roles: { greeter: { ...greeter, machine: { ...greeter.machine, handle } } },
+  });
   const { explanation } = act({ kind: 'goTo', timeUs: 3.5e6 }, { kind: 'why' });
   expect(explanation?.sentences.map(({ text }) => text).join(' ')).toMatch(/No cause can be found.*seen is a Set/);
   expect(act({ kind: 'without' }).view.timelines).toHaveLength(1);

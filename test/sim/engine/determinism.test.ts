@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { markTested } from '../../../sim/contract/strictness.ts';
 import { RecordedDraws } from '../../../sim/engine/recorded-draws.ts';
 import { Simulation } from '../../../sim/index.ts';
 import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
@@ -21,9 +22,13 @@ describe('the same plan gives the same run', () => {
     fc.assert(
       fc.property(anyParts, (parts) => {
         const options = { observer: new StepRecorder(), tape: new RecordedDraws(), freeze: true };
-        const watched = new Simulation(randomPlan(parts), options);
+        // Without freezing, the properties of an untested system are checked more often.
+        const given = randomPlan(parts);
+        const plan = { ...given, system: markTested({ ...given.system }) };
+        const [watched, plain] = [new Simulation(plan, options), new Simulation(plan)];
         watched.run();
-        expect(observableState(watched)).toEqual(observableState(ran(parts)));
+        plain.run();
+        expect(observableState(watched)).toEqual(observableState(plain));
       }),
       { numRuns: runs(60) },
     );

@@ -104,7 +104,8 @@ export function recordLesson({ plan, scenario }: typeof toy, stops: typeof STOPS
 
 /** Opens a lesson, and lets it come to its first stop. */
 export function openLesson(recording = toyLesson(), changes: Partial<ControlsOptions> = {}) {
-  const { plan, scenario } = loadText(recording.scenario.text, { file: recording.scenario.file });
+  const { file, text } = recording.scenario;
+  const { plan, scenario } = loadText(text, { file, overrides: recording.overrides });
   const harness = openDashboard(plan, { scenario, recordings: teaching(recording, scenario, plan.system), ...changes });
   harness.session.driver.redraw();
   harness.clock.pass(500);

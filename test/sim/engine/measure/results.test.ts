@@ -111,9 +111,9 @@ test('a run in which all operations fail with an excuse is undecided, and says w
   expect(results).toMatchObject({ result: 'undecided', leftOut: { 'during packet loss': 1 } });
 });
 
-test('a request to a crashed process is left out', () => {
+test('a scripted request to a crashed process is no failure, but leaves the run undecided', () => {
   const scenario = { faults: [{ at: '5s', crash: 3 }], script: [echo('20s', 'correct', 3), echo('30s', 'correct')] };
-  expect(assess(scenario)).toEqual(both({ result: 'passed', leftOut: { [STOPPED]: 1 } }));
+  expect(assess(scenario)).toEqual(both({ result: 'undecided', leftOut: { [STOPPED]: 1 } }));
 });
 
 describe('a system that stays silent from its second request on', () => {
