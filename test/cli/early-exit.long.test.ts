@@ -28,7 +28,7 @@ const interruptedAfter = (afterTurns: number, more: Setting = {}): Setting => ({
 describe('a signal', () => {
   test('ends a search with what it has explored', async () => {
     expect(await outputOf('check few.yaml --rounds 5 --quiet', interruptedAfter(6, { tickMs: 10 }))).toMatch(
-      /^few\.yaml: \d+ states, \d+ moves, depth \d+: interrupted\n {2}all are up: no violation within.*interrupted.*\[exit 130\]$/s,
+      /^few\.yaml: \d+ states, \d+ moves, depth \d+: interrupted\n {2}undecided: the search was interrupted.*\[exit 130\]$/s,
     );
   });
 

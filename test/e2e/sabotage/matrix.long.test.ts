@@ -100,7 +100,7 @@ const ROWS: Record<string, Circumstance & { readonly cells: Record<Column, Cell>
   'fails half of its operations': { scenario: { system: 'halfSaboteurs' }, cells: FAILS_HALF },
   'is Chord, and fails half of its lookups': halfOf('halfChord', 'lookup', 'at least one ring'),
   'is gossip, and fails half of its queries': halfOf('halfGossip', 'whoHas', 'no fabrication'),
-  'is the news cluster, and fails half of its reads': halfOf('halfNews', 'read', 'no publish appears twice'),
+  'is the news cluster, and fails half of its reads': halfOf('halfNews', 'read', 'nothing outlives its area'),
   'has supernodes, and fails half of its searches': halfOf('halfSupernode', 'search', 'no wrong location'),
   'has superpeers, and fails half of its searches': halfOf('halfSuperpeer', 'search', 'no wrong peer'),
   "throws on a peer's message": {

@@ -136,5 +136,5 @@ test('with two replicas, two crashes lose a file only if the peers are neighbour
   // A student counts the owner's copy only if the note says so.
   const given = ['variant=paper', `config.replicas=${note.includes("including the owner's") ? 2 : 3}`];
   const isHarmless = (peers) => reaches('no stored key lost: always', [...given, `faults.0.crash=[${peers}]`]);
-  expect([isHarmless('34, 42'), isHarmless('34, 2'), marked]).toEqual([false, true, ['Not if they are neighbours']]);
+  expect([isHarmless('34, 42'), isHarmless('34, 50'), marked]).toEqual([false, true, ['Not if they are neighbours']]);
 });

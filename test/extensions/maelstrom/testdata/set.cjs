@@ -5,6 +5,8 @@ const values = new Set();
 /** For each other node, how many values it has acknowledged. */
 const known = {};
 let hasWaited = false;
+/** The field of a read's response. Only broadcast has a topology. */
+let field = 'value';
 
 function spread() {
   for (const other of node.others) {
@@ -28,10 +30,13 @@ setTimeout(() => {
 }, 10_000);
 
 node.serve({
+  topology() {
+    field = 'messages';
+  },
   broadcast: ({ message }) => add(message),
   add: ({ element }) => add(element),
   merge(body) {
     for (const value of body.values) values.add(value);
   },
-  read: () => (node.bug === 'tires' && hasWaited ? null : { messages: [...values], value: [...values] }),
+  read: () => (node.bug === 'tires' && hasWaited ? null : { [field]: [...values] }),
 });
