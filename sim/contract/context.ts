@@ -109,6 +109,7 @@ export class StepContext<P extends ProtocolTypes> extends EffectList<P> implemen
   readonly config: P['Config'];
   readonly random: Random;
   readonly hosting: Hosting | undefined;
+  /** @internal */
   readonly reportMistake: MachineEnvironment<P>['reportMistake'];
 
   constructor({ self, nowUs, config, random, hosting, reportMistake }: MachineEnvironment<P>) {
