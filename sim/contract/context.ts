@@ -112,8 +112,9 @@ export class StepContext<P extends ProtocolTypes> extends EffectList<P> implemen
   /** @internal */
   readonly reportMistake: MachineEnvironment<P>['reportMistake'];
 
-  constructor({ self, nowUs, config, random, hosting, reportMistake }: MachineEnvironment<P>) {
+  constructor(environment: MachineEnvironment<P>) {
     super();
+    const { self, nowUs, config, random, hosting, reportMistake } = environment;
     this.self = self;
     this.nowUs = nowUs;
     this.config = config;
