@@ -32,15 +32,16 @@ export function hasOnlyMissedBounds(statuses: readonly ExpectationStatus[]): boo
 export function listExpectationStatuses(simulation: Simulation, numbers: RunStatistics): readonly ExpectationStatus[] {
   const { breakdown } = simulation;
   const expected = evaluateExpectations(simulation, numbers).map((result, index) => {
-    const { subject, requirement, standing, brief, couldNotFail, limitedBy } = result;
+    const { subject, requirement, standing, limitedBy } = result;
     const isShown = expectsViolation(requirement);
-    const note = couldNotFail === null ? brief : `could not have failed: ${couldNotFail}`;
+    // After a contract violation, what has held so far can no longer be met.
+    const rating = breakdown !== null && standing === 'holding' ? null : RATINGS[standing];
     return {
       // "no zombie: violated" would read like a failure.
       text: isShown ? subject : describeExpectation(simulation.plan.expect[index]),
-      rating: isShown && RATINGS[standing] === 'right' ? 'shown' : RATINGS[standing],
+      rating: isShown && rating === 'right' ? 'shown' : rating,
       property: hasNoEvent(result) ? null : subject,
-      note: [note, limitedBy ?? ''].filter((part) => part !== '').join('; '),
+      note: [describeStatus(result), limitedBy ?? ''].filter((part) => part !== '').join('; '),
     };
   });
   if (breakdown === null) return expected;
@@ -53,6 +54,12 @@ export function listExpectationStatuses(simulation: Simulation, numbers: RunStat
     },
     ...expected,
   ];
+}
+
+/** If nothing was checked, only the whole finding says what the user can do. */
+function describeStatus({ brief, finding, couldNotFail, unchecked }: ExpectationResult): string {
+  if (unchecked !== undefined) return finding;
+  return couldNotFail === null ? brief : `could not have failed: ${couldNotFail}`;
 }
 
 /**

@@ -58,7 +58,8 @@ export function assessExcuses(expectation: Expectation, run: Simulation): Assess
   if (refutation === null) return null;
   if (refutation.kind === 'failure') {
     const finding = `${refutation.message}. ${UNEXPLAINED_REMEDY}`;
-    return { standing: 'broken', brief: 'operations fail without their excuse too', finding };
+    const brief = 'operations fail without their excuse too; an "errorBudget" would permit that';
+    return { standing: 'broken', brief, finding };
   }
   const finding = 'the second run, which tests the excuses, has reached the limit on events';
   return { standing: 'open', brief: 'excuses not tested', finding };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { GREETINGS, viewAt } from '../open.ts';
+import { EXPECTING, GREETINGS, loaded, openWith, viewAt } from '../open.ts';
 
 test('expectations are shown in plain words, with what "why?" can explain', () => {
   const text = `${GREETINGS}expect:
@@ -48,4 +48,21 @@ faults: { at: 5400ms, crash: any 8 }
 expect: { correct results: always }`;
   const note = expect.stringContaining('after the end');
   expect(viewAt(text, 6).expectations).toMatchObject([{ rating: 'wrong', property: null, note }]);
+});
+
+test('an expectation that nothing has checked says what the user can do', () => {
+  const text = 'system: supernode\nduration: 5s\nexpect: { no false negative: always }';
+  expect(viewAt(text, 5).expectations).toMatchObject([
+    { rating: null, note: expect.stringMatching(/not checked: .*Add/) },
+  ]);
+});
+
+test('after a contract violation, no expectation is shown as met', () => {
+  const { greeter } = loaded(EXPECTING).plan.system.roles;
+  const handle = () => {
+    throw new Error('on purpose');
+  };
+  const roles = { greeter: { ...greeter, machine: { ...greeter.machine, handle } } };
+  const { expectations } = openWith(EXPECTING, { roles }).goTo(5).view;
+  expect(expectations.map(({ rating }) => rating)).toEqual(['wrong', null]);
 });
