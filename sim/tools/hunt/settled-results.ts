@@ -5,6 +5,8 @@
  */
 import { mapValues } from '../../base/collections.ts';
 import { CORRECT_RESULTS, isWrongResult } from '../../contract/correct-results.ts';
+import { CONVERGENCE_TIME, findMetric } from '../../contract/metric-table.ts';
+import { findProperty } from '../../contract/progress.ts';
 import type { Simulation } from '../../engine/simulation.ts';
 import { resolveOperation } from '../../scenario/common-names.ts';
 import { isLossyAt } from '../../scenario/deadlines.ts';
@@ -13,12 +15,20 @@ import { asRawMap, durationText, type RawMap, withEntries, withPath } from '../.
 import { listLastingFaults } from '../runs/extend-plan.ts';
 import type { Failure } from '../runs/failure.ts';
 
-/** The operations of the workload that had a wrong result. None if faults last, since the system then never settles. */
-export function listWrongOperations({ plan, history, finished }: Simulation): readonly string[] {
-  if (!finished || listLastingFaults(plan).length > 0) return [];
+/** The operations of the workload that had a wrong result. None if the system cannot settle. */
+export function listWrongOperations(run: Simulation): readonly string[] {
+  const { plan, history, finished } = run;
+  if (!finished || !canSettle(run)) return [];
   const wrong = history.filter(({ judgement }) => isWrongResult(plan.system, judgement?.verdict));
   const kinds = new Set(wrong.map(({ operation }) => operation.kind));
   return [...new Set(plan.workload.map(({ operation }) => operation))].filter((name) => kinds.has(name));
+}
+
+/** False if faults last, or if the settings keep the system from converging, as in gossip without periodic rounds. */
+function canSettle({ plan, world }: Simulation): boolean {
+  if (listLastingFaults(plan).length > 0) return false;
+  const name = findMetric(plan.system, CONVERGENCE_TIME)?.watches;
+  return name === undefined || !findProperty(plan.system, name)?.whyUnreachable?.(world);
 }
 
 /**

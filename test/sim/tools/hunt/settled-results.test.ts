@@ -42,3 +42,9 @@ test('a query may miss a write that is on its way, so the writes do not go on', 
   const options = { variant: 'hardened', nodes: 4, operations: { addFile: '1/s', whoHas: '2/s' } };
   expect(findFirstFailures(gossip, options, 2)).toEqual([]);
 });
+
+test('wrong results are no failure if the settings keep the system from converging', () => {
+  const config = { t1: '1d', t2: '1d', t3: '1d', expiry: 'never', suspicion: 'never', maxAge: '1d' };
+  const options = { nodes: 4, config, faults: [], operations: { filesOf: '1/s' }, duration: '2m' };
+  expect(findFirstFailures(gossip, options, 2)).toEqual([]);
+});
