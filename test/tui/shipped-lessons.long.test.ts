@@ -16,7 +16,8 @@ const NAMES = readdirSync('scenarios/lessons')
 /** The lesson is recorded again: other tests check that its stored fingerprints still hold. */
 function attend(name: string) {
   const stored = readRecording(readFileSync(`scenarios/lessons/${name}.recording`), name);
-  const recording = recordAgain(stored, loadText(stored.scenario.text).plan, 'test', 1000);
+  const { plan } = loadText(stored.scenario.text, { overrides: stored.overrides });
+  const recording = recordAgain(stored, plan, 'test', 1000);
   return { ...openLesson({ ...recording, lesson: stored.lesson }, { size: SMALL }), stops: bookmarksOf(recording) };
 }
 
