@@ -1,8 +1,10 @@
-/** Plain text in columns. Widths count characters without colour codes. */
+/** Plain text in columns. Widths count the cells of a terminal, where a Chinese letter takes two. */
 
+import { stripVTControlCharacters } from 'node:util';
 import { maxOf } from '../../sim/base/collections.ts';
 import type { Shell, Sink } from '../shell/shell.ts';
 import { type Palette, paletteFor } from '../shell/terminal.ts';
+import { stringWidth } from './string-width.cjs';
 
 export interface Layout {
   readonly palette: Palette;
@@ -27,11 +29,12 @@ export function widthFor({ isTerminal, columns }: Sink): number {
   return isTerminal ? Math.max(60, Math.min(columns, 120)) : 80;
 }
 
-// biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes begin with one
-const COLOUR = /\u001b\[\d+m/g;
+/** Latin and Greek letters, punctuation, arrows, mathematics, lines and blocks: each takes one cell. */
+const NARROW = /^[ -~\xa0-\xac\xae-\u02ff\u0370-\u03ff\u2010-\u2027\u2190-\u22ff\u2500-\u25fc✓✗]*$/;
 
 export function widthOf(text: string): number {
-  return text.replace(COLOUR, '').length;
+  const plain = stripVTControlCharacters(text);
+  return NARROW.test(plain) ? plain.length : stringWidth(plain);
 }
 
 /** Breaks a text at spaces into lines of at most that width. A longer word has its own line. */

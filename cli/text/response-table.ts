@@ -2,7 +2,7 @@
 
 import { maxOf, sumOf } from '../../sim/base/collections.ts';
 import type { ResponseTable } from '../../sim/contract/describe.ts';
-import { type Layout, widthOf, wrapText } from './layout.ts';
+import { type Layout, pad, widthOf, wrapText } from './layout.ts';
 
 type Rows = ResponseTable['rows'];
 
@@ -40,6 +40,7 @@ function fitColumns(rows: Rows, room: number): readonly number[] {
 
 function wrapRow(row: readonly string[], widths: readonly number[]): readonly string[] {
   const cells = widths.map((width, column) => wrapText(row[column] ?? '', width));
-  const joinLine = (line: number) => cells.map((cell, column) => (cell[line] ?? '').padEnd(widths[column])).join(GAP);
+  const joinLine = (line: number) =>
+    cells.map((cell, column) => pad(cell[line] ?? '', widths[column], 'left')).join(GAP);
   return Array.from({ length: maxOf(cells.map(({ length }) => length)) }, (_, line) => joinLine(line).trimEnd());
 }

@@ -1,3 +1,4 @@
+import stringWidth from 'string-width';
 import { describe, expect } from 'vitest';
 import {
   definitionLines,
@@ -13,6 +14,21 @@ import { fc, test } from '../../support/property.ts';
 import { PAGE } from './sections.ts';
 
 describe('text in columns', () => {
+  test.each([
+    ['讲义.pdf', 8],
+    ['\u001b[1m讲义\u001b[22m', 4],
+    ['e\u0301', 1],
+    ['👩‍🔬', 2],
+    ['\u001b[2m3 µs → ✓\u001b[22m', 8],
+  ])('%j takes %i cells', (text, cells) => {
+    expect(widthOf(text)).toBe(cells);
+  });
+
+  test('measures each letter and symbol as the dashboard does', () => {
+    const characters = Array.from({ length: 0x2800 }, (_, code) => String.fromCharCode(code));
+    expect(characters.filter((each) => widthOf(each) !== stringWidth(each))).toEqual([]);
+  });
+
   test('breaks lines at spaces', () => {
     expect(wrapText('a ring that is cut stays cut', 10)).toEqual(['a ring', 'that is', 'cut stays', 'cut']);
     expect(wrapText('', 10)).toEqual([]);
