@@ -4,7 +4,7 @@
  *
  * The hash of the code cannot show all that a user's module or program depends on. It may read a
  * data file or the environment, and the variables of a module carry data from run to run in a thread.
- * So a study repeats a few such runs in a new thread, both before it reuses runs and after it has made some.
+ * So a study repeats some such runs in new threads, both before it reuses runs and after it has made some.
  */
 
 import type { EndSignal, Shell } from '../../../cli/shell/shell.ts';
@@ -13,12 +13,8 @@ import { runsUserCode } from '../../../sim/contract/modification.ts';
 import { Results } from '../results.ts';
 import { disagree, isAborted, PlanCache, type RunResult, type RunTask } from '../run.ts';
 import type { LoadedStudy } from './load.ts';
-import { createThreadPool, type Runs, runMissing, sampleEvenly } from './runs.ts';
+import { createThreadPool, type Runs, runMissing } from './runs.ts';
 import type { Shard } from './shard.ts';
-
-/** A data file may matter in only some of the cells. But the check must cost far less than new runs. */
-const MAX_CHECKED_CELLS = 8;
-const MAX_CHECKED_SHARE = 1 / 3;
 
 export const STALE_RUNS =
   'a stored run has had another result, so all runs are made again. Has a file or variable changed that your code reads?';
@@ -30,13 +26,14 @@ export function hasOwnCode(shell: Shell): boolean {
 }
 
 /**
- * Repeats the newest stored run, and the first of several cells. Each of the many shards repeats only one.
+ * Repeats the newest stored run, and the first of each cell, since a data file may matter in only one.
+ * Each of the many shards repeats only one run.
  * @param stored the lines of this code, in the order of the journal.
  */
 export async function checkStoredRuns(
   { study, sources }: LoadedStudy,
   stored: readonly RunResult[],
-  shard: Shard | null,
+  { shard, workers }: { readonly shard: Shard | null; readonly workers: number },
   shell: Shell,
 ) {
   if (stored.some(({ unrepeatable }) => unrepeatable)) return { signal: null, isStale: true };
@@ -49,11 +46,11 @@ export async function checkStoredRuns(
     .cells()
     .map(({ cell: { scenario, set }, runs }) => runs.map((run) => ({ ...run, scenario, set })))
     .filter(([first]) => first !== undefined && hasUserCode(first));
-  const count = Math.min(shard ? 1 : MAX_CHECKED_CELLS, Math.ceil(results.runs().length * MAX_CHECKED_SHARE));
-  const first = sampleEvenly(byCell.toReversed(), count).map(([run]) => run);
+  const first = byCell.map(([run]) => run);
   const byHash = new Map(byCell.flat().map((run) => [run.run, run]));
   const newest = byHash.get(stored.findLast(({ run }) => byHash.has(run))?.run ?? '');
-  const { signal, changed } = await repeatRuns([...first, ...(newest && !shard ? [newest] : [])], texts, shell);
+  const sample = shard === null ? first.concat(newest ?? []) : first.slice(-1);
+  const { signal, changed } = await repeatRuns(sample, texts, Math.min(workers, Math.max(1, first.length)), shell);
   return { signal, isStale: changed.length > 0 };
 }
 
@@ -82,7 +79,7 @@ export async function runAndCheck(runs: Runs, texts: readonly string[], shell: S
   const isCandidate = (task: RunTask) => results.has(task.run) && hasUserCode(task);
   const ends = [batches.flat().findLast(isCandidate), batches.flat().find(isCandidate)];
   const sample = ends.flatMap((task) => (task ? { ...(results.get(task.run) as RunResult), ...task } : []));
-  const again = await repeatRuns(sample, texts, shell);
+  const again = await repeatRuns(sample, texts, 1, shell);
   for (const { run } of again.changed.slice(0, 1))
     runs.done({ ...(results.get(run) as RunResult), unrepeatable: true });
   return again.signal;
@@ -94,7 +91,7 @@ async function createUserCodeTest(texts: readonly string[], shell: Shell): Promi
   return (task) => runsUserCode(plans[task.scenario ?? 0].planOf(task));
 }
 
-async function repeatRuns(runs: readonly RunResult[], texts: readonly string[], shell: Shell) {
+async function repeatRuns(runs: readonly RunResult[], texts: readonly string[], workers: number, shell: Shell) {
   const byHash = new Map(runs.map((each) => [each.run, each]));
   const tasks = [...byHash.values()].map(({ run, seed, set, measure, scenario = 0 }) => ({
     run,
@@ -108,6 +105,6 @@ async function repeatRuns(runs: readonly RunResult[], texts: readonly string[], 
     const first = byHash.get(again.run) as RunResult;
     if (!isAborted(again) && disagree(first, again)) changed.push(first);
   };
-  const open = () => createThreadPool(texts, 1, shell);
+  const open = () => createThreadPool(texts, workers, shell);
   return { signal: await runMissing({ open, missing: () => tasks.splice(0), done }, shell), changed };
 }

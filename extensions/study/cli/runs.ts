@@ -72,9 +72,3 @@ export async function createThreadPool(texts: readonly string[], workers: number
     tasks.map(({ scenario = 0, ...task }) => ({ text: texts[scenario], task }));
   return { run: (tasks, done) => pool.run(jobs(tasks), done), close: () => pool.close() };
 }
-
-/** Up to `count` runs, evenly from all. */
-export function sampleEvenly<Run>(runs: readonly Run[], count: number): readonly Run[] {
-  const step = Math.max(1, runs.length / count);
-  return Array.from({ length: Math.min(count, runs.length) }, (_, index) => runs[Math.floor(index * step)]);
-}

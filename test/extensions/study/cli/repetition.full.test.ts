@@ -91,3 +91,17 @@ test('a thread that replaces a crashed one gives no result for edited code', asy
   expect(out).toContain('the code has changed');
   expect(code).toBe(4);
 });
+
+test('a data file that matters in only one of many cells counts too', async () => {
+  writeFiles(folder, {
+    'sizes.js': withRule('if (ctx.config.idBits === Number(data)) return state.successors[0];'),
+    'data.txt': '0',
+  });
+  const studySizes = (out: string) =>
+    study(`--systems sizes.js --vary config.idBits=8,9,10,11,12,13,14,15,16,17,18,19 --out ${out}`);
+  const before = await studySizes('sizes');
+  writeFiles(folder, { 'data.txt': '8' });
+  const fresh = await studySizes('fresh-sizes');
+  expect(fresh.out).not.toBe(before.out);
+  expect((await studySizes('sizes')).out).toBe(fresh.out);
+});
