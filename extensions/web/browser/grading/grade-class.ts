@@ -12,7 +12,7 @@ import {
   MAX_SECONDS,
   STOPPED,
 } from '../../../grading/homework/files.ts';
-import { markSharedSeeds } from '../../../grading/homework/tables.ts';
+import { compareSubmissions } from '../../../grading/homework/tables.ts';
 import { findRecordings } from '../../../grading/homework/unpack.ts';
 import { readStorage, writeStorage } from '../storage.ts';
 import { WorkerClient } from '../worker-client.ts';
@@ -55,7 +55,7 @@ export async function gradeClass(
       rows.push('bytes' in found ? await grade(found) : found);
       onProgress(rows.length);
     }
-    return markSharedSeeds(rows);
+    return compareSubmissions(rows);
   } finally {
     stop();
   }

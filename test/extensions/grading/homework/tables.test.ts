@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import type { FileRow } from '../../../../extensions/grading/homework/files.ts';
-import { COLUMNS, gradesByTask, gradesCsv } from '../../../../extensions/grading/homework/tables.ts';
+import {
+  COLUMNS,
+  compareSubmissions,
+  gradesByTask,
+  gradesCsv,
+} from '../../../../extensions/grading/homework/tables.ts';
 
 const CHOICES = [
   { letter: 'A', text: 'red', isRight: false },
@@ -42,6 +47,16 @@ test('the summary counts first choices, and those who reached the goal', () => {
     questions: [{ text: 'Which?', choices: CHOICES.map((choice) => ({ ...choice, count: 1 })), unanswered: 1 }],
     reached: 1,
   });
+});
+
+test('two submissions of one task under one name are both graded, and each names the other', () => {
+  const rows = [row('Émile'), row('Ana'), row('emile'), row('Ana', { task: 'Gossip' })];
+  expect(compareSubmissions(rows).map(({ remarks }) => remarks)).toEqual([
+    ['this name is also on emile.txt; each counts'],
+    [],
+    ['this name is also on Émile.txt; each counts'],
+    [],
+  ]);
 });
 
 test('the CSV file has a byte order mark, a row for each file, and two columns for each question', () => {
