@@ -28,6 +28,15 @@ describe('a bound', () => {
     expect(report).not.toHaveProperty('unfinished');
   });
 
+  test('that only the unfinished uploads miss names a cool-down with which the run shows them', () => {
+    const expectation = 'expect: { uploads correct: { at least: 99% } }';
+    const { finding } = assess(`${UPLOADS}${SLOW_LINK}${expectation}`);
+    const [, setting] = finding.split('`');
+    const longer = assess(`${UPLOADS}${SLOW_LINK}${setting}\n${expectation}`);
+    expect(longer.result).toBe('failed');
+    expect(longer).not.toHaveProperty('playedOut');
+  });
+
   test('holds if the unfinished lookups are healthy', () => {
     const { result, playedOut } = assess(`${SLOW}expect: { lookups correct: 100% }`);
     expect(result).toBe('passed');
