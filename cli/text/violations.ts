@@ -23,17 +23,18 @@ export function contractViolationLines({ breakdown }: Report, { palette, width }
 }
 
 /** The text report shows the beginning of a state; `--json` has all of it. */
-const STATES = { summary: 2, details: 4 };
-const STATE_CHARACTERS = { summary: 150, details: 400 };
+const MAX_STATES = 4;
+const MAX_STATE_CHARACTERS = 400;
 
+/** Only with `--details`: an expectation says itself what was false. */
 export function violationLines({ violations }: Report, layout: ReportLayout): readonly string[] {
-  return violations.flatMap((violation) => oneViolation(violation, layout));
+  return layout.details ? violations.flatMap((violation) => oneViolation(violation, layout)) : [];
 }
 
 function oneViolation(violation: ViolationReport, layout: ReportLayout): readonly string[] {
   const { property, description, source, isFailure, timeUs, event, message, command } = violation;
   const { palette, width } = layout;
-  const after = event === null || !layout.details ? '' : `, after event ${formatNumber(event)}`;
+  const after = event === null ? '' : `, after event ${formatNumber(event)}`;
   const expected = isFailure ? '' : ', as the scenario expects';
   const paint = isFailure ? palette.bad : palette.good;
   return [
@@ -42,21 +43,18 @@ function oneViolation(violation: ViolationReport, layout: ReportLayout): readonl
     ...(layout.definitions
       ? paragraph(source === null ? description : `${description} [${source}]`, 4, width).map(palette.dim)
       : []),
-    ...(isFailure || layout.details ? stateLines(violation, layout) : []),
+    ...stateLines(violation, layout),
     '    to reproduce it:',
     `      ${escapeLine(command)}`,
   ];
 }
 
-function stateLines({ states }: ViolationReport, { details, width }: ReportLayout): readonly string[] {
-  const amount = details ? 'details' : 'summary';
-  const shown = states.slice(0, STATES[amount]);
+function stateLines({ states }: ViolationReport, { width }: ReportLayout): readonly string[] {
+  const shown = states.slice(0, MAX_STATES);
   return [
     ...shown.flatMap(({ name, state }) =>
-      hangingIndent(`${name}: `, formatFlowWithin(state, STATE_CHARACTERS[amount]), 4, width),
+      hangingIndent(`${name}: `, formatFlowWithin(state, MAX_STATE_CHARACTERS), 4, width),
     ),
-    ...(states.length > shown.length
-      ? [`    and ${states.length - shown.length} more: ${details ? '--json' : '--details'}`]
-      : []),
+    ...(states.length > shown.length ? [`    and ${states.length - shown.length} more: --json`] : []),
   ];
 }

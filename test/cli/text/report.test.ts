@@ -75,15 +75,6 @@ describe('expectations', () => {
       <dim>             found</>"
     `);
   });
-
-  test('lead to "Violations" only if a violation is a failure', () => {
-    const lastOf = (isFailure: boolean) =>
-      sectionsOf({ violations: [{ ...REPORT.violations[0], isFailure }], why: null }).at(-1);
-    expect([lastOf(true), lastOf(false)]).toEqual([
-      '<bad>2 of 3 expectations hold, 1 failed. See "Violations" to reproduce it.</>\n',
-      '<bad>2 of 3 expectations hold, 1 failed.</>\n',
-    ]);
-  });
 });
 
 test.each(['runs', 'several', 'details'])('%s', (name) =>

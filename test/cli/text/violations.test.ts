@@ -7,21 +7,16 @@ const violation = (parts: object = {}) => ({
   ...{ message: null, command: 'again', states: [], ...parts },
 });
 
-test('a violation shows two states with 150 characters, or with details four with 400', () => {
+test('a violation shows four states with 400 characters, and only with details', () => {
   const states = [150, 151, 400, 401, 1].map((length) => ({ name: `n${length}`, state: 'x'.repeat(length) }));
   const shown = (details: boolean) =>
     textOf(violationLines, { violations: [violation({ states })] }, { details, definitions: details }).replace(
       /x+/g,
       ({ length }) => `${length} x`,
     );
-  expect(`${shown(false)}\n${shown(true)}`).toMatchInlineSnapshot(`
+  expect(shown(false)).toBe('');
+  expect(shown(true)).toMatchInlineSnapshot(`
     "<bad>  ring: at 1s</>
-        n150: 150 x
-        n151: 150 x…
-        and 3 more: --details
-        to reproduce it:
-          again
-    <bad>  ring: at 1s</>
     <dim>    One ring.</>
         n150: 150 x
         n151: 151 x
