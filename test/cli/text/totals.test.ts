@@ -1,6 +1,5 @@
 /** The numbers of a report add up for its reader. */
 import { expect, test } from 'vitest';
-import { reportToJson } from '../../../cli/run/headless.ts';
 import { paletteFor } from '../../../cli/shell/terminal.ts';
 import { reportText } from '../../../cli/text/report.ts';
 import { reportOf } from '../../../sim/report/report.ts';
@@ -40,13 +39,12 @@ test.each([
 const ASKS = script(ask('1s'), ask('2s', '1ms', 'wrong'), ask('3s'), ask('9s', '5s'));
 
 test.each([
-  ['{ at least: 50% }', '66.667% (excluding 1 unfinished)'],
+  ['{ at least: 50% }', '66.667% (2 of 3)'],
   ['{ at least: 50%, until: 5s }', '66.667% (2 of 3)'],
   ['{ at least: 50%, from: 2500ms, until: 8s }', '– 100%\n'],
   ['{ count: { at least: 1 } }', '– 2\n'],
-])('a share says what it leaves out in its own window: %s', (bound, text) => {
+])('a share has the counts of its own window: %s', (bound, text) => {
   const report = clerksReport(`expect: { asks correct: ${bound} }\n${ASKS}`);
   expect(reportText(report, LAYOUT)).toContain(text);
   expect(reportText(report, LAYOUT)).toContain('1 of 4 asks was wrong.');
-  expect(reportToJson(report)).not.toHaveProperty('unfinished');
 });
