@@ -17,12 +17,12 @@ const isNpmSetting = (name: string) =>
   NPM_SETTINGS.some((start) => name === start || name.replace('.', '-').startsWith(`${start}-`));
 
 /**
- * The values of each flag, by its name in lower case. A value is `true` unless it followed a `=`,
+ * The value of each flag, by its name in lower case. A value is `true` unless it followed a `=`,
  * and `false` for `--no-NAME`.
  */
-export function readNpmFlags(env: Env): ReadonlyMap<string, readonly string[]> {
+export function readNpmFlags(env: Env): ReadonlyMap<string, string> {
   const configured = readNpmrcFiles(env);
-  const flags = new Map<string, readonly string[]>();
+  const flags = new Map<string, string>();
   const variables = { ...readDottedVariables(), ...env };
   for (const variable of Object.keys(variables).sort()) {
     if (!/^npm_config_[a-z][\w.]*$/.test(variable)) continue;
@@ -31,9 +31,9 @@ export function readNpmFlags(env: Env): ReadonlyMap<string, readonly string[]> {
     if (mayComeFrom(configured.get(name), value)) continue;
     // People export a timeout in milliseconds for npm. A scenario's timeout has a unit.
     if (name === 'timeout' && /^\d{4,}$/.test(value)) continue;
-    // npm expands `--quiet` and `--view`, and joins the values of a repeated flag with empty lines.
-    if (name === 'loglevel' && value === 'warn' && env.NPM_CONFIG_LOGLEVEL === undefined) flags.set('quiet', ['true']);
-    else if (!isNpmSetting(name)) flags.set(name === 'viewer' ? 'view' : name, value.split('\n\n'));
+    // npm expands `--quiet` and `--view`.
+    if (name === 'loglevel' && value === 'warn' && env.NPM_CONFIG_LOGLEVEL === undefined) flags.set('quiet', 'true');
+    else if (!isNpmSetting(name)) flags.set(name === 'viewer' ? 'view' : name, value);
   }
   return flags;
 }
