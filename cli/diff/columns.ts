@@ -1,11 +1,12 @@
 /** Two runs in two columns. */
 
+import wrapAnsi from 'wrap-ansi';
 import { escapeText } from '../../sim/base/escape.ts';
 import { formatFlow } from '../../sim/base/flow-style.ts';
 import { counted } from '../../sim/base/format.ts';
 import type { Difference } from '../../sim/tools/compare/differences.ts';
 import type { Shell } from '../shell/shell.ts';
-import { type Layout, layoutFor, widthOf, wrapText } from '../text/layout.ts';
+import { type Layout, layoutFor, pad } from '../text/layout.ts';
 
 export function columnLayout(shell: Shell, color: boolean): Layout {
   return layoutFor(shell, color, shell.out.isTerminal ? Math.max(60, shell.out.columns) : 100);
@@ -26,18 +27,13 @@ export function sideBySide(left: string, right: string, width: number): readonly
   const rights = wrapHard(right, half);
   const mark = left === right ? ' ' : '|';
   return Array.from({ length: Math.max(lefts.length, rights.length) }, (_, i) => {
-    const cell = lefts[i] ?? '';
-    return `  ${cell}${' '.repeat(half - widthOf(cell))} ${mark} ${rights[i] ?? ''}`.trimEnd();
+    return `  ${pad(lefts[i] ?? '', half, 'left')} ${mark} ${rights[i] ?? ''}`.trimEnd();
   });
 }
 
 /** Wrapped at spaces; a word that is too long is broken. */
 function wrapHard(text: string, width: number): readonly string[] {
-  return wrapText(escapeText(text), width).flatMap((line) => {
-    const pieces: string[] = [];
-    for (let at = 0; at < line.length; at += width) pieces.push(line.slice(at, at + width));
-    return pieces;
-  });
+  return wrapAnsi(escapeText(text), width, { hard: true }).split('\n');
 }
 
 const MAX_DIFFERENCES = 12;

@@ -10,6 +10,7 @@ import { nearest } from '../../sim/scenario/errors/nearest.ts';
 import type { MenuList, MenuRow } from '../../tui/menu.tsx';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { ask, interactiveTerminal, isColoured, type Palette, paletteFor } from '../shell/terminal.ts';
+import { pad, widthOf } from '../text/layout.ts';
 import { buildMenu, type MenuChoice, type MenuItem, type MenuPage } from './menu-items.ts';
 
 /**
@@ -129,9 +130,9 @@ function parseChoice(input: string, page: MenuPage, env: Shell['env']): MenuItem
 function printPage(page: MenuPage, palette: Palette, shell: Shell): void {
   const width = shell.out.isTerminal ? Math.max(60, shell.out.columns) : 80;
   const items = listItems(page);
-  const nameWidth = Math.max(...items.map(({ name }) => name.length));
+  const nameWidth = Math.max(...items.map(({ name }) => widthOf(name)));
   const formatName = ({ number, name }: MenuItem) =>
-    `${showsNumbers(page) ? String(number).padStart(3) : ''}  ${escapeLine(name).padEnd(nameWidth)}  `;
+    `${showsNumbers(page) ? String(number).padStart(3) : ''}  ${pad(escapeLine(name), nameWidth, 'left')}  `;
   const formatItem = (item: MenuItem) => {
     const start = formatName(item);
     return start + palette.dim(truncate(escapeLine(item.shows), width - start.length));

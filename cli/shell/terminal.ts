@@ -1,5 +1,6 @@
 /** The terminal's capabilities: colours, interactive redrawing, and prompts. */
 import { createInterface } from 'node:readline';
+import { styleText } from 'node:util';
 import type { Shell, Sink } from './shell.ts';
 
 /** Names for what colours mean; without colour each leaves the text as it is. */
@@ -10,19 +11,6 @@ export interface Palette {
   readonly warning: (text: string) => string;
   readonly dim: (text: string) => string;
 }
-
-const ansi = (on: number, off: number) => (text: string) => `\u001b[${on}m${text}\u001b[${off}m`;
-const plain = (text: string) => text;
-
-const COLOURED: Palette = {
-  heading: ansi(1, 22),
-  good: ansi(32, 39),
-  bad: ansi(31, 39),
-  warning: ansi(33, 39),
-  dim: ansi(2, 22),
-};
-
-const PLAIN: Palette = { heading: plain, good: plain, bad: plain, warning: plain, dim: plain };
 
 /** Colour only on a terminal that has it, unless `--no-color` or NO_COLOR (no-color.org) is set. */
 export function isColoured(sink: Sink, wanted: boolean, env: Shell['env']): boolean {
@@ -35,7 +23,16 @@ export function isColoured(sink: Sink, wanted: boolean, env: Shell['env']): bool
 }
 
 export function paletteFor(sink: Sink, wanted: boolean, env: Shell['env']): Palette {
-  return isColoured(sink, wanted, env) ? COLOURED : PLAIN;
+  const hasColours = isColoured(sink, wanted, env);
+  const style = (name: Parameters<typeof styleText>[0]) => (text: string) =>
+    hasColours ? styleText(name, text, { validateStream: false }) : text;
+  return {
+    heading: style('bold'),
+    good: style('green'),
+    bad: style('red'),
+    warning: style('yellow'),
+    dim: style('dim'),
+  };
 }
 
 /**

@@ -40,3 +40,7 @@ property.prop({ left: fc.string(), right: fc.string(), width: fc.integer({ min: 
     for (const line of sideBySide(left, right, width)) expect(line.length).toBeLessThanOrEqual(width);
   },
 );
+
+test('wide letters wrap within their column', () => {
+  expect(sideBySide('讲义第一周', 'notes', 17)).toEqual(['  讲义第 | notes', '  一周   |']);
+});

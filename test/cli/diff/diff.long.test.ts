@@ -119,9 +119,8 @@ describe('diff', () => {
         event 4, at 1s (1000000 us):     | the run ends here: greeter-0
         timer of greeter-1: beat         | sent a request with a timeout of
                                          | -1 us, expected more than 0 us
-                                         | (onTimer
-                                         | test/support/systems/greeters.ts
-                                         | :49:11)
+                                         | (onTimer test/support/systems/gr
+                                         | eeters.ts:49:11)
 
       <heading>Effects</>
         greeter-1: multicasts "beat" to  | (nothing)
