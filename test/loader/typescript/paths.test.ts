@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { resolveTypeScriptImport } from '../../../loader/typescript/paths.ts';
+import { hintAtAliases, resolveTypeScriptImport } from '../../../loader/typescript/paths.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 
@@ -87,11 +87,16 @@ describe('aliases that almost match', () => {
     expect(resolveTypeScriptImport(specifier, urlOf('main.ts'))).toBe(name && urlOf(name));
   });
 
+  test('a tsconfig.json may have its aliases from another', () => {
+    expect(resolveTypeScriptImport('exact', urlOf('extends/main.ts'))).toBe(urlOf('ring.ts'));
+    expect(hintAtAliases(join(folder, 'extends/main.ts'))).toBe('');
+  });
+
   test.each([
-    ['has its aliases from another', 'extends', 'exact', 'ring.ts'],
-    ['extends a package that is not installed', 'extends-nothing', 'a', 'ring.ts'],
-    ['has a target without ./', 'bare', 'a', 'bare/ring.ts'],
-  ])('a tsconfig.json that %s is read', (_, project, specifier, file) => {
-    expect(resolveTypeScriptImport(specifier, urlOf(`${project}/main.ts`))).toBe(urlOf(file));
+    ['extends a package that is not installed', 'extends-nothing', 'absent'],
+    ['has a target without ./', 'bare', './'],
+  ])('a tsconfig.json that %s has no aliases, and the hint says why', (_, project, cause) => {
+    expect(resolveTypeScriptImport('a', urlOf(`${project}/main.ts`))).toBeNull();
+    expect(hintAtAliases(join(folder, project, 'main.ts'))).toContain(cause);
   });
 });

@@ -65,11 +65,11 @@ test('the folders of modules outside the project stay secret, and a native addon
   await expect(bundleOwnSystems(join(folder, 'app/native.cjs'))).rejects.toThrow('the native addon ./fast.node');
 });
 
-test('an alias works with a broken tsconfig.json, strings stay as they are, and the folder stays secret', async () => {
+test('an alias works, strings stay as they are, and the folder stays secret', async () => {
   const entry = writeProgram(folder, {
     'main.ts': "export * from '@/texts'",
     'lib/texts.ts': `export const all = ["require('fs')", 'import.meta', import.meta.url]`,
-    'tsconfig.json': '{ "extends": "absent", "compilerOptions": { "paths": { "@/*": ["lib/*"] } } }',
+    'tsconfig.json': '{ "compilerOptions": { "paths": { "@/*": ["./lib/*"] } } }',
   });
   expect(await runInPage(entry)).toEqual({ all: ["require('fs')", 'import.meta', 'file:///'] });
   expect(await bundleOwnSystems(entry)).not.toContain(folder);
