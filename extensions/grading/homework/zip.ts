@@ -70,7 +70,8 @@ function listEntries(zip: Uint8Array): readonly UnzipFileInfo[] {
   const isFull = () => entries.length > MAX_ENTRIES;
   try {
     unzipSync(zip, {
-      filenameDecoder: decodeName,
+      // Many programs write UTF-8 without setting its flag.
+      filenameDecoder: (name) => strFromU8(name),
       filter(entry) {
         entries.push(entry);
         if (isFull()) throw new Error(`the zip file has more than ${formatNumber(MAX_ENTRIES)} entries`);
@@ -81,19 +82,6 @@ function listEntries(zip: Uint8Array): readonly UnzipFileInfo[] {
     throw isFull() ? error : new Error('the zip file is damaged or incomplete');
   }
   return entries;
-}
-
-/** The letters of code page 850, from byte 128 on. It has all accented letters of 437, the default of the format. */
-const DOS_LETTERS =
-  'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø?Ø?ƒáíóúñÑªº?????????????ÁÂÀ??????????????ãÃ????????ðÐÊËÈıÍÎÏ?????Ì?ÓßÔÒõÕµþÞÚÛÙýÝ';
-
-/** Without the flag for UTF-8, the encoding is unknown. Many programs write UTF-8 anyway, and Windows a DOS code page. */
-function decodeName(bytes: Uint8Array): string {
-  const utf8 = strFromU8(bytes);
-  if (!utf8.includes('\ufffd')) return utf8;
-  const latin1 = strFromU8(bytes, true);
-  const dos = latin1.replace(/[\x80-\xff]/g, (each) => DOS_LETTERS[each.charCodeAt(0) - 128] ?? '?');
-  return dos.includes('?') ? latin1 : dos;
 }
 
 /** By position, because two entries may have the same name. */
