@@ -2,6 +2,7 @@
  * Frames of a terminal as one animated SVG. A piece of text that stays for several frames is written
  * once, which keeps the file small. A viewer that does not animate shows the last frame.
  */
+import { escapeHtml } from '../../sim/base/escape.ts';
 import type { Size } from '../../tui/screen/surface.ts';
 
 export interface TimedFrame {
@@ -119,7 +120,7 @@ function drawText(text: string, x: number, y: number, { colour, isBold }: Pen): 
     colour !== FOREGROUND && `fill="${colour}"`,
     isBold && 'class="b"',
   ];
-  return `<text ${attributes.filter(Boolean).join(' ')}>${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</text>`;
+  return `<text ${attributes.filter(Boolean).join(' ')}>${escapeHtml(text)}</text>`;
 }
 
 /** The column and row of each bit of a Braille character. Many fonts lack these characters. */

@@ -1,6 +1,7 @@
 /** A sequence diagram as SVG, which both a code host and the manual's site can show without a script. */
 
 import { ARROWS, LOST, type Statement } from '../../extensions/export/mermaid.ts';
+import { escapeHtml } from '../../sim/base/escape.ts';
 import { SECOND } from '../../sim/base/time.ts';
 
 /** In pixels. The times stand left of the first lane. */
@@ -50,4 +51,4 @@ function drawNote(text: string, x: number, y: number): string {
 }
 
 const drawText = (text: string, x: number, y: number, kind: string) =>
-  `<text class="${kind}" x="${x}" y="${y}">${text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</text>`;
+  `<text class="${kind}" x="${x}" y="${y}">${escapeHtml(text)}</text>`;
