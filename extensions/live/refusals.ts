@@ -1,4 +1,5 @@
 /** What a scenario can ask for, and a live network cannot do. */
+import { dequal } from 'dequal';
 import { listHostedCode } from '../../sim/contract/hosting.ts';
 import type { Action, NetworkPlan, Plan, SourceLocation } from '../../sim/scenario/plan.ts';
 import { QUIET_NETWORK } from '../../sim/scenario/planning/defaults.ts';
@@ -57,6 +58,6 @@ function listNetworkFaults({ loss, bursts, duplicate, nat, roundUs, links }: Net
 export function describesNetwork({ network }: Plan): boolean {
   const { distances, regions, ...rest } = network;
   const isDefault = ([key, value]: [string, unknown]) =>
-    key === 'transfers' || JSON.stringify(value) === JSON.stringify(QUIET_NETWORK[key as keyof NetworkPlan]);
+    key === 'transfers' || dequal(value, QUIET_NETWORK[key as keyof NetworkPlan]);
   return distances !== null || regions !== null || !Object.entries(rest).every(isDefault);
 }

@@ -2,6 +2,7 @@
  * The faults and the churn that all cells of a study have. They are easy to forget, but affect each
  * number: a crash that halves the capacity makes a moderate load look like an overload.
  */
+import { dequal } from 'dequal';
 import { stringify } from 'yaml';
 import { isFault } from '../../sim/faults/kinds.ts';
 import { parseRawScenario } from '../../sim/scenario/load.ts';
@@ -47,8 +48,7 @@ export function findSharedFaults(
 function findUnder(key: string, scenarios: readonly RawMap[]): SharedFaults | [] {
   const lists = scenarios.map((scenario) => entriesOf(scenario, key));
   const shared = [...lists[0].entries()].filter(
-    ([index, entry]) =>
-      KEYS[key](entry) && lists.every((list) => JSON.stringify(list[index]) === JSON.stringify(entry)),
+    ([index, entry]) => KEYS[key](entry) && lists.every((list) => dequal(list[index], entry)),
   );
   if (shared.length === 0) return [];
   const isWhole = lists.every(({ length }) => length === shared.length);

@@ -4,6 +4,7 @@
  * become a partition `for: 1m`. If several entries end parts of a fault, the first counts for all of
  * it. Where no duration says the same, as for a fault with a rate, both entries stay as written.
  */
+import { dequal } from 'dequal';
 import { SECOND } from '../../../base/time.ts';
 import { endsFaults, FAULTS, type FaultAction, ownDurationUs } from '../../../faults/kinds.ts';
 import { parseRate } from '../../../scenario/language/quantities.ts';
@@ -96,7 +97,7 @@ function pairWithEnds(entries: readonly Entry[], plan: Plan): ReadonlyMap<Entry,
 }
 
 function hasSameTarget({ action: fault }: Entry, { action: end }: Entry): boolean {
-  return !('who' in end) || ('who' in fault && JSON.stringify(fault.who) === JSON.stringify(end.who));
+  return !('who' in end) || ('who' in fault && dequal(fault.who, end.who));
 }
 
 function mayEndChurn(end: Entry, pairs: ReadonlyMap<Entry, unknown>, { churn }: Plan): boolean {
