@@ -3,6 +3,8 @@
  * equal after `JSON.parse`. Such integers are kept as marked strings, and written back as numbers.
  */
 
+import { toCanonicalJson } from '../../sim/engine/effect-hash.ts';
+
 export type JsonObject = Readonly<Record<string, unknown>>;
 
 const MARK = 'integer:';
@@ -20,21 +22,15 @@ export function parseJson(text: string, isExact: (value: number) => boolean = Nu
 }
 
 export function formatJson(value: unknown): string {
-  const text = JSON.stringify(value ?? null);
-  return text.includes(MARK) ? text.replace(MARKED, '$1') : text;
+  return unmark(JSON.stringify(value ?? null));
 }
 
 /** A text that is the same for equal values, whatever the order of their keys. */
 export function canonicalJson(value: unknown): string {
-  return formatJson(typeof value === 'object' ? sortKeys(value) : value);
+  return isObject(value) || Array.isArray(value) ? unmark(toCanonicalJson(value)) : formatJson(value);
 }
 
-function sortKeys(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sortKeys);
-  if (!isObject(value)) return value;
-  const keys = Object.keys(value).sort();
-  return Object.fromEntries(keys.map((key) => [key, sortKeys(value[key])]));
-}
+const unmark = (json: string) => (json.includes(MARK) ? json.replace(MARKED, '$1') : json);
 
 export function isObject(value: unknown): value is JsonObject {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
