@@ -74,8 +74,6 @@ export async function newTab(
   page.on('pageerror', ({ message }) => problems.push(message));
   page.on('console', (message) => {
     if (message.type() === 'error') problems.push(message.text());
-    // For `npm run mutants`: which code of the page this test executes.
-    if (message.type() === 'debug') Reflect.get(globalThis, '$reached')?.(Number(message.text()));
   });
   page.on('dialog', (dialog) => {
     problems.push(`a dialog: ${dialog.message()}`);
