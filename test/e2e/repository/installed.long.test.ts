@@ -18,15 +18,19 @@ beforeEach(() => {
 });
 afterEach(() => repository.remove());
 
+/** A lock whose main `package.json` lists the packages that are not optional. */
+function lockOf(packages: Record<string, object>): string {
+  const dependencies = Object.fromEntries(Object.entries(packages).filter(([, entry]) => !('optional' in entry)));
+  return JSON.stringify({ packages: { '': { dependencies }, ...prefixed(packages) } });
+}
+
+const prefixed = (packages: Record<string, object>) =>
+  Object.fromEntries(Object.entries(packages).map(([name, entry]) => [`node_modules/${name}`, entry]));
+
 /** Writes the lock, what npm says it installed, and the folders of that. */
 function write(wanted: Record<string, object>, installed: Record<string, object> | 'half written'): string | undefined {
   const { path } = repository;
-  const prefixed = (packages: Record<string, object>) =>
-    Object.fromEntries(Object.entries(packages).map(([name, entry]) => [`node_modules/${name}`, entry]));
-  writeFileSync(
-    join(path, 'package-lock.json'),
-    JSON.stringify({ packages: { '': { name: 'peerscope' }, ...prefixed(wanted) } }),
-  );
+  writeFileSync(join(path, 'package-lock.json'), lockOf(wanted));
   mkdirSync(join(path, 'node_modules'), { recursive: true });
   if (installed === 'half written') {
     writeFileSync(join(path, 'node_modules', '.package-lock.json'), '{ "packages": { "node_mod');
@@ -51,26 +55,26 @@ test('an install that was interrupted', () => {
 });
 
 test('a package that the lock file has gained', () => {
-  expect(write({ a, b }, { a })).toBe('b 2.0.0 is not installed');
+  expect(write({ a, b }, { a })).toBe('node_modules/b is missing');
 });
 
 test('another version', () => {
-  expect(write({ a }, { a: { ...a, version: '0.9.0' } })).toBe('a 1.0.0 is needed, 0.9.0 is installed');
+  expect(write({ a }, { a: b })).toBe('node_modules/a is not the locked version 1.0.0');
 });
 
 test('the same version with another content', () => {
-  expect(write({ a }, { a: { ...a, integrity: 'sha512-x' } })).toMatch('a 1.0.0 is needed');
+  expect(write({ a }, { a: { ...a, integrity: 'sha512-x' } })).toMatch('a is not the locked version');
 });
 
 test('a folder that someone has removed', () => {
   expect(write({ a, '@scope/b': b }, { a, '@scope/b': b })).toBeUndefined();
   rmSync(join(repository.path, 'node_modules', '@scope', 'b'), { recursive: true });
-  expect(reasonToInstall(repository.path)).toBe('@scope/b is missing from node_modules');
+  expect(reasonToInstall(repository.path)).toBe('node_modules/@scope/b is missing');
 });
 
 test('an optional package may be absent, but not of another version', () => {
   expect(write({ a, pin }, { a })).toBeUndefined();
-  expect(write({ a, pin }, { a, pin: { ...pin, version: '22.0.0' } })).toMatch('pin 24.0.0 is needed');
+  expect(write({ a, pin }, { a, pin: b })).toMatch('pin is not the locked version');
 });
 
 test('the binary of Vitest, which npm skips on some versions of Node, is installed after an upgrade', () => {
@@ -78,6 +82,18 @@ test('the binary of Vitest, which npm skips on some versions of Node, is install
   expect(write(wanted, {})).toMatch('Vitest');
   expect(reasonToInstall(repository.path, 'run')).toBeUndefined();
   expect(write(wanted, { '@rolldown/binding-here': pin })).toBeUndefined();
+});
+
+test.each([
+  ['run', undefined],
+  ['pack', 'node_modules/b is missing'],
+  ['all', 'node_modules/b is missing'],
+])('with only the packages of a run, the reason to install for "%s" is %s', (wanted, reason) => {
+  write({}, { a });
+  const lists = { '': { devDependencies: { a, b } }, 'scripts/run': { dependencies: { a } } };
+  const packages = { ...lists, ...prefixed({ a, b }) };
+  writeFileSync(join(repository.path, 'package-lock.json'), JSON.stringify({ packages }));
+  expect(reasonToInstall(repository.path, wanted)).toBe(reason);
 });
 
 test('a package beside what the lock asks for is left alone', () => {
@@ -114,7 +130,7 @@ test('two commands at the same moment install one after the other, and the secon
 
 test('the counter of an install counts unpacked packages, and not their empty folders', async () => {
   const { path, remove } = smallRepository(['scripts'], {
-    'package-lock.json': JSON.stringify({ packages: { 'node_modules/a': a, 'node_modules/b': b } }),
+    'package-lock.json': lockOf({ a, b }),
     'terminal.mjs': 'process.stderr.isTTY = true;',
     'npm.mjs': `
       import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
@@ -157,7 +173,7 @@ test.each([
   ['.package-lock.json', true],
 ])('node_modules with %s is kept: %s', (file, isKept) => {
   const { path, remove } = smallRepository(['scripts'], {
-    'package-lock.json': JSON.stringify({ packages: { 'node_modules/a': a } }),
+    'package-lock.json': lockOf({ a }),
     [`node_modules/${file}`]: '{ "packages": {} }',
     'npm.mjs': `import { existsSync } from 'node:fs'; console.error('kept', existsSync('node_modules/${file}'));`,
   });
