@@ -39,7 +39,7 @@ export function dispatch(context: SessionContext, lesson: LessonController, acti
       playback.goToTime(context, action.timeUs, action.slackUs);
       return null;
     case 'goToEvent':
-      playback.goToEvent(context, action.event);
+      playback.goToEvent(context, action.event, action.thenUs);
       return null;
     case 'goToMarker':
       playback.goToMarker(context, action.direction, action.which);

@@ -5,20 +5,19 @@
 
 import { goalSentence, resultValue } from '../../player/lesson/goal-text.ts';
 import type { Injection } from '../../player/playback/timeline.ts';
-import { countResults } from '../../player/view/statistics.ts';
 import { formatContractViolation, type Plan, Simulation } from '../../sim/index.ts';
 import { evaluateExpectations } from '../../sim/report/expectations/assess.ts';
 import { type ExpectationResult, overallOutcome } from '../../sim/report/expectations/result.ts';
 import { collectStatistics } from '../../sim/report/metrics/statistics.ts';
+import { listRequestRows, sumRequests } from '../../sim/report/requests.ts';
 import { availableMeasures } from '../../sim/scenario/language/measures.ts';
 import { measureRun, measureValue } from '../study/measures.ts';
 
 export interface PreviewResult {
   readonly fingerprint: string;
-  /** The share of correct results among all results; null if there are none. */
+  /** The share of correct requests, as in an expectation; null if none has ended. */
   readonly right: number | null;
-  /** Requests that no process could serve. `right` does not count them. */
-  readonly unserved: number;
+  readonly noResult: number;
   /** Processes that run at the end. */
   readonly live: number;
   readonly messages: number;
@@ -58,14 +57,14 @@ export function* runPreview(
 function summarize(simulation: Simulation, show: readonly string[]): PreviewResult {
   const { world, plan, fingerprint, counters } = simulation;
   const numbers = collectStatistics(simulation);
-  const { right, wrong, unserved, overdue } = countResults(numbers);
+  const { correct, noResult, total } = sumRequests(listRequestRows(plan.system, numbers.operations));
   const { values } = measureRun(simulation, true);
   const measures = availableMeasures(plan.system);
   const results = evaluateExpectations(simulation, numbers);
   return {
     fingerprint,
-    right: right + wrong + overdue === 0 ? null : right / (right + wrong + overdue),
-    unserved,
+    right: total === 0 ? null : correct / total,
+    noResult,
     live: Array.from({ length: world.size }, (_, address) => world.alive(address)).filter(Boolean).length,
     messages: counters.sent,
     shown: show.map((name) => {

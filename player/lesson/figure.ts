@@ -5,7 +5,7 @@
  */
 
 import { rethrowEngineBug } from '../../sim/base/assert.ts';
-import { groupBy } from '../../sim/base/collections.ts';
+import { groupBy, sumOf } from '../../sim/base/collections.ts';
 import { errorText } from '../../sim/contract/contract-violation.ts';
 import { hasJudge } from '../../sim/contract/no-judge.ts';
 import type { Plan, Simulation } from '../../sim/index.ts';
@@ -15,7 +15,7 @@ import type { Bookmark, HiddenPart, Recording } from '../../sim/recording/record
 import { shortProblemText } from '../../sim/scenario/errors/problem.ts';
 import type { LoadResult, Scenario } from '../../sim/scenario/load.ts';
 import { isShallowEqual } from '../shallow-equal.ts';
-import { countResults } from '../view/statistics.ts';
+import { listResultCounts } from '../view/statistics.ts';
 import type { ViewModel } from '../view/view-model.ts';
 import { checkFigureSize, loadComparedRun, withInjections } from './compared-run.ts';
 import { concealAnswer } from './conceal.ts';
@@ -151,27 +151,26 @@ function createPane({ view, simulation }: SideRun, step: Bookmark | null, hidden
 }
 
 function checkResults({ plan, finished }: Simulation, { statistics }: ViewModel): Check | null {
-  const { right, wrong, unserved, overdue } = countResults(statistics);
-  const failed = wrong + unserved + overdue;
-  if (!hasJudge(plan.system) || right + failed === 0) return null;
+  const { correct, total } = statistics.counts;
+  if (!hasJudge(plan.system) || total === 0) return null;
   const name = 'all results are correct';
-  if (failed > 0) return { id: name, name, status: 'violated', detail: '' };
+  if (correct < total) return { id: name, name, status: 'violated', detail: '' };
   return { id: name, name, status: finished ? 'holds' : 'holds so far', detail: '' };
 }
 
 const MAX_COUNTS = 4;
 
-/** By verdict. A system without a judge has none, so there the outcome counts. */
+/** A system without a judge has no verdicts, so there the outcome counts. */
 function listCounts({ plan }: Simulation, view: ViewModel): Pane['counts'] {
-  const all = hasJudge(plan.system) ? countVerdicts(view) : countOutcomes(view);
+  const all = hasJudge(plan.system) ? countResults(view) : countOutcomes(view);
   return all.toSorted((a, b) => b.count - a.count).slice(0, MAX_COUNTS);
 }
 
-function countVerdicts({ statistics }: ViewModel): Pane['counts'] {
-  const all = statistics.operations.flatMap(({ verdicts }) => verdicts);
-  return [...groupBy(all, ({ verdict }) => verdict)].map(([name, group]) => ({
+function countResults({ statistics }: ViewModel): Pane['counts'] {
+  const all = statistics.requests.flatMap(listResultCounts);
+  return [...groupBy(all, ({ name }) => name)].map(([name, group]) => ({
     name,
-    count: group.reduce((sum, { count }) => sum + count, 0),
+    count: sumOf(group, ({ count }) => count),
   }));
 }
 

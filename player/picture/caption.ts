@@ -1,6 +1,6 @@
 /** The default caption of a scene: the followed operation with its result, and its route. */
-import { isUnjudged, NOT_JUDGED } from '../../sim/contract/no-judge.ts';
 import type { Address, Arrow, OperationRecord, RichText } from '../../sim/index.ts';
+import { nameClass } from '../../sim/report/requests.ts';
 import type { Texts } from '../view/texts.ts';
 import { clipSentence } from './legend.ts';
 
@@ -21,12 +21,13 @@ export function describeOperation(
   const { issuer, operation, outcome, judgement } = followed;
   const asked: RichText = [[texts.name(issuer), 'followed'], `: ${texts.operation(operation)}`];
   if (judgement === null) return { text: asked };
-  if (outcome === null) return { text: [...asked, ' → no response (the process stopped)'] };
+  if (outcome === null) return { text: [...asked, ' → no result (aborted)'] };
   const request = [...asked, ' → '];
   const result = texts.outcome(outcome);
-  const verdict: RichText = isUnjudged(texts.system, judgement.verdict)
-    ? [[`(${NOT_JUDGED})`, 'quiet']]
-    : [[`(${judgement.verdict})`, isWrong ? 'wrong' : 'right']];
+  const ended = texts.result(followed);
+  const words = [nameClass(ended.class, ended), ended.kind ?? []].flat().join(': ');
+  const tone = ended.judged === false ? 'quiet' : 'right';
+  const verdict: RichText = [[`(${words})`, isWrong ? 'wrong' : tone]];
   return {
     text: [...request, clipSentence(result, MAX_RESULT_LENGTH), ' ', ...verdict],
     parts: { request, verdict, isClipped: result.length > MAX_RESULT_LENGTH },

@@ -1,5 +1,6 @@
 /** The few events of a run that matter to a viewer: faults, joins, violations and wrong results. */
 import { formatReaction, type ReactionLine } from '../../sim/report/reactions.ts';
+import { formatResult } from '../../sim/report/requests.ts';
 import { type EventMarker, earliest, isIdleFault, isWrong, latest } from '../playback/event-markers.ts';
 import { comparePositions } from '../playback/timeline.ts';
 import { describeFaults } from '../story/fault-text.ts';
@@ -39,7 +40,8 @@ export function listEventRows(view: ViewModel): readonly EventRow[] {
 
 export function highlightText(row: EventRow, { texts }: ViewModel): string {
   if (row.kind === 'reaction') return formatReaction(row);
-  if (row.kind === 'ended') return `${row.record.judgement?.verdict}: ${texts.operation(row.record.operation)}`;
+  if (row.kind === 'ended')
+    return `${formatResult(texts.result(row.record))}: ${texts.operation(row.record.operation)}`;
   if (row.kind === 'violated') return `"${row.label}" violated`;
   if (row.kind === 'fault') return describeFaults([row], (address) => texts.name(address));
   if (row.kind === 'recovery') return row.summary;

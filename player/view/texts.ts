@@ -1,7 +1,14 @@
 /** Texts for what happens in a run: the system's own texts, or JSON where it has none. */
 
-import { verdictText } from '../../sim/contract/no-judge.ts';
-import { type Address, formatDuration, type Kinded, type System, type World } from '../../sim/index.ts';
+import {
+  type Address,
+  formatDuration,
+  type Kinded,
+  type OperationRecord,
+  type System,
+  type World,
+} from '../../sim/index.ts';
+import { formatResult, type Result, resultOfVerdict } from '../../sim/report/requests.ts';
 import { dropText, nameOf, readableState, tracedState, valueText } from '../../sim/steps/text.ts';
 import { notTrueText } from '../playback/event-log.ts';
 import type { EventMarker } from '../playback/event-markers.ts';
@@ -41,6 +48,11 @@ export class Texts {
     return this.format('outcome', outcome);
   }
 
+  /** How an operation has ended, in the terms of the report. */
+  result({ judgement }: OperationRecord): Result {
+    return resultOfVerdict(this.system, judgement?.verdict ?? 'aborted');
+  }
+
   /** Only the result of an outcome, for a narrow list. */
   brief(outcome: unknown): string {
     const named = (address: Address) => nameOf(address, this);
@@ -71,10 +83,7 @@ export class Texts {
       case 'begun':
         return `${this.name(marker.process)}: ${this.operation(marker.operation)}`;
       case 'ended':
-        return `${this.name(marker.record.issuer)}: ${this.operation(marker.record.operation)} is ${verdictText(
-          this.system,
-          marker.record.judgement?.verdict ?? 'aborted',
-        )}`;
+        return `${this.name(marker.record.issuer)}: ${this.operation(marker.record.operation)} → ${formatResult(this.result(marker.record))}`;
       case 'bookmark':
         return marker.label;
     }

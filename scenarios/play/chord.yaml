@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # Shows: a Chord ring under churn: peers join and crash.
-# Look at: the share of correct results when you move a control, and the cost in messages.
+# Look at: the share of correct requests when you move a control, and the cost in messages.
 title: Play with Chord
 system: chord
 variant: paper

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # Shows: a gossip protocol with a failure detector. Three of sixteen peers crash.
-# Look at: the share of correct results when you move a control, and the messages. A stale result counts as correct.
+# Look at: the share of correct requests when you move a control, and the messages. A stale result counts as correct.
 title: Play with gossip
 system: gossip
 variant: hardened

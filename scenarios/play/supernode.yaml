@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # Shows: file search through supernodes. One ordinary node crashes and restarts now and then.
-# Look at: the share of correct results when you move a control, and the datagrams per search.
+# Look at: the share of correct requests when you move a control, and the datagrams per search.
 title: Play with supernodes
 system: supernode
 variant: described

@@ -1,7 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 # Shows: a superpeer overlay. One superpeer crashes after a minute.
-# Look at: the unserved requests. Peers that shut down ("dark peers") give no results, so nearly all results are
-#   correct.
+# Look at: the requests with no result. Peers that shut down ("dark peers") serve no requests.
 title: Play with superpeers
 system: superpeer
 variant: described

@@ -23,7 +23,9 @@ export function englishTexts(runs: readonly SiteRun[]): Texts {
   const once = (texts: readonly string[]) => [...new Set(texts)];
   return {
     page: once(sourcesIn('extensions/web/browser').flatMap(callsIn)),
-    verdicts: once(verdicts.flatMap(Object.entries).flatMap(([name, { description }]) => [name, description])),
+    verdicts: once(
+      verdicts.flatMap(Object.entries).flatMap(([name, { label = name, description }]) => [name, label, description]),
+    ),
     titles: once(runs.map(({ title }) => title)),
     lessons: once([
       ...[...listedLessons(runs), ...lectures].flatMap(textsOfLesson),

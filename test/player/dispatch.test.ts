@@ -222,7 +222,7 @@ describe('a UI', () => {
   it('is told when a search has found an answer, and follows that one', () => {
     const { act, goTo } = open(GREETINGS);
     goTo(7);
-    expect(glance(act(marker(-1, 'wrong')))).toBe('trunk 17 at 4.04 | #2 | bad: greeter-0: greet 2 is in vain');
+    expect(glance(act(marker(-1, 'wrong')))).toBe('trunk 17 at 4.04 | #2 | bad: greeter-0: greet 2 → wrong (in vain)');
   });
 
   it('follows the first of two answers that one event has', () => {

@@ -99,7 +99,7 @@ describe('without colours', () => {
     const rows = renderFrame(dashboard).join('\n');
     // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences begin with one
     expect(rows.match(/\u001b\[[\d;]*m/g)?.filter((codes) => /[34]8;|\[(?:\d;)*[39]\d/.test(codes))).toEqual([]);
-    for (const sign of ['▸greeter-1', '‖ paused', '✗ in vain']) expect(coloured).toContain(sign);
+    for (const sign of ['▸greeter-1', '‖ paused', '✗ wrong (in vain)']) expect(coloured).toContain(sign);
   });
 });
 

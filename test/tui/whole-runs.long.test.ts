@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { plainText } from '../../player/picture/legend.ts';
 import { highlightText, listEventRows } from '../../player/view/highlights.ts';
-import { countResults, listUnserved } from '../../player/view/statistics.ts';
+import { listUnserved } from '../../player/view/statistics.ts';
 import type { ViewModel } from '../../player/view/view-model.ts';
 import { sumOf } from '../../sim/base/collections.ts';
 import { isFull, sample } from '../support/long.ts';
@@ -92,7 +92,10 @@ function listPairs(panels: readonly Panel[], view: ViewModel): Record<string, re
     up: [readNumber(facts, /(\d+) up/), count('up', 'paused')],
     down: [readNumber(facts, /(\d+) (down|crashed)/), count('down')],
     'shut down, of those that are gone': [shutDown, Math.min(shutDown, count('gone'))],
-    unserved: [unserved.length === 0 ? Number.NaN : sumOf(unserved, Number), countResults(view.statistics).unserved],
+    unserved: [
+      unserved.length === 0 ? Number.NaN : sumOf(unserved, Number),
+      sumOf(view.statistics.operations, (each) => each.unserved),
+    ],
     'correct, with those in the list': [correct, Math.max(correct, listed.length)],
   };
 }

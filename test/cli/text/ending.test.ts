@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { reportToJson } from '../../../cli/run/headless.ts';
 import { paletteFor } from '../../../cli/shell/terminal.ts';
 import { reportText } from '../../../cli/text/report.ts';
-import { countResults } from '../../../player/view/statistics.ts';
 import { reportOf } from '../../../sim/report/report.ts';
 import { runText } from '../../support/load-text.ts';
 import { ask, clerksReport, script } from '../../support/systems/clerks.ts';
@@ -61,7 +60,6 @@ test('the last lines give the count of failed requests that the UIs show, with t
     runText(`{ system: chord, nodes: 8, duration: 20s, network: { latency: 100ms }, faults: [{ at: 10s, crash: n3 }],
     script: [{ at: 9.99s, lookup: { node: n3, key: 54 } }, { at: 11s, lookup: { node: n3, key: 54 } }] }`);
   const report = reportOf(run, { title: 'A', file: 'a.yaml', overrides: [] });
-  expect(countResults(report)).toMatchObject({ aborted: 1, unserved: 1, failed: 2 });
   expect(reportText(report, LAYOUT)).toContain('2 requests failed, including 1 that was aborted.');
 });
 

@@ -40,6 +40,7 @@ describe('a trial', () => {
         "hasPassed": false,
         "live": 3,
         "messages": 7,
+        "noResult": 0,
         "right": 0.75,
         "shares": [],
         "shown": [
@@ -54,7 +55,6 @@ describe('a trial', () => {
             "value": null,
           },
         ],
-        "unserved": 0,
       }
     `);
   });

@@ -55,7 +55,7 @@ export const CASES: readonly (readonly [string, string, number, string, readonly
     `${GREETINGS}measure: { metrics: [round trip] }\n`,
     1.5,
     'greeter-2',
-    ['The metric "round trip" is 60ms in branch 1, and 70ms in the trunk.'],
+    ['The metric "round trip, mean" is 60ms in branch 1, and 70ms in the trunk.'],
   ],
   ['no effect', QUIET, 1, 'greeter-2', ['No metric differs.']],
   [

@@ -64,7 +64,7 @@ expect: [every area is served: stable within 20s of the last fault, longest fail
     opened.act({ kind: 'whatIf', action: crashOf('agent1') });
     expect(failed).toBeGreaterThan(0);
     expect(listTexts(compareWith(opened, 0).difference).join()).toMatch(
-      new RegExp(`Failed requests: ${failed} of \\d+ in branch 1, and 0 of`),
+      new RegExp(`Requests in branch 1: \\d+ correct, ${failed} no result.*; in the trunk: \\d+ correct\\.`),
     );
   });
 });

@@ -55,7 +55,7 @@ test('two runs show the same moment, each with its own verdict and counts', () =
     {
       view: { nowUs: view.nowUs, fingerprint: view.fingerprint },
       verdict: { status: 'violated' },
-      counts: [{ name: 'duplicate', count: 1 }],
+      counts: [{ name: 'wrong (duplicate)', count: 1 }],
     },
     { view: { nowUs: view.nowUs }, verdict: { status: 'holds so far' }, counts: [{ name: 'correct', count: 1 }] },
   ]);

@@ -186,7 +186,7 @@ describe('words', () => {
     const now = (followed: SceneOptions['followed']) => scene({ followed, violation: ['broken'] }).now;
     expect(now(null)).toEqual(['broken']);
     expect(now(recordWith({}))).toEqual(asked);
-    expect(now(ended('aborted', null))).toEqual([...asked, ' → no response (the process stopped)']);
+    expect(now(ended('aborted', null))).toEqual([...asked, ' → no result (aborted)']);
     expect(now(ended('correct', { kind: 'answered' }))).toEqual([
       ...asked,
       ' → ',
@@ -194,7 +194,7 @@ describe('words', () => {
       ' ',
       ['(correct)', 'right'],
     ]);
-    expect(now(ended('in vain', { kind: 'answered' })).at(-1)).toEqual(['(in vain)', 'wrong']);
+    expect(now(ended('in vain', { kind: 'answered' })).at(-1)).toEqual(['(wrong: in vain)', 'wrong']);
     expect(plainText(now(ended('correct', { kind: 'silent', reason: 'x'.repeat(39) })))).toBe(
       `greeter-0: greet 1 → silence (${'x'.repeat(38)}… (correct)`,
     );

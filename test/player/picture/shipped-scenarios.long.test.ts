@@ -71,7 +71,7 @@ describe.each(WITH_ARROWS)('%s', (file) => {
       session.act({ kind: 'follow' });
       const { scene, events, followed } = view();
       // A message that misled may be older than the question.
-      const isCrossed = followed?.judgement != null && !view().isGood(followed.judgement.verdict);
+      const isCrossed = followed?.judgement != null && view().texts.result(followed).class !== 'correct';
       expect(invented(events, isCrossed ? 0 : (followed?.startUs ?? 0), scene)).toEqual([]);
       counts.arrows += scene.arrows.length;
     }

@@ -139,7 +139,9 @@ describe('a log', () => {
     const record = recordWith({});
     const log = logOf({ what: 'ended', record });
     expect(log.entries).toMatchObject([{ detail: 'aborted', rating: null, bad: false }]);
-    expect(log.markers.all().map((marker) => texts.marker(marker))).toEqual(['greeter-0: greet 1 is aborted']);
+    expect(log.markers.all().map((marker) => texts.marker(marker))).toEqual([
+      'greeter-0: greet 1 → no result (aborted)',
+    ]);
   });
 
   it('has a contract violation of no process', () => {

@@ -17,7 +17,7 @@ test('a violation, the wrong result that follows, and the recovery are listed in
   expect(textsAt(EXPECTING, 9)).toEqual([
     'crash greeter-2',
     'all are up violated',
-    'greeter-0: greet 2 is in vain',
+    'greeter-0: greet 2 → wrong (in vain)',
     'restart greeter-2',
     'all are up holds',
   ]);

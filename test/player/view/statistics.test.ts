@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countResults, StatisticsCache } from '../../../player/view/statistics.ts';
+import { StatisticsCache } from '../../../player/view/statistics.ts';
 import { TestClock } from '../../support/ui/clock.ts';
 import { crashOf, GREETINGS, playerOf } from '../open.ts';
 
@@ -31,7 +31,7 @@ describe('figures', () => {
     const statistics = new StatisticsCache(player, new TestClock());
     const counts = [1.5e6, 2.5e6].map((us) => {
       player.forward(us);
-      return countResults(statistics.read(true)).right;
+      return statistics.read(true).counts.correct;
     });
     expect(counts).toEqual([1, 2]);
   });

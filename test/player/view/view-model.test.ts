@@ -4,10 +4,8 @@ import { describe, expect, it, test } from 'vitest';
 import { z } from 'zod';
 import type { Speed } from '../../../player/playback/speed.ts';
 import { collectGauges } from '../../../player/view/gauges.ts';
-import { countResults } from '../../../player/view/statistics.ts';
 import { clockText, shortDuration } from '../../../player/view/view-model.ts';
 import { selectedPeer } from '../../../player/view/what-if-menu.ts';
-import { UNSERVED } from '../../../sim/contract/engine-verdicts.ts';
 import { type Plan, planOf, type Scene, type SceneFocus, type Simulation } from '../../../sim/index.ts';
 import { alarm, doing, scripted } from '../../support/engine/scripted-system.ts';
 import { loadText } from '../../support/load-text.ts';
@@ -137,28 +135,6 @@ describe('answers', () => {
     expect(view.answers.length).toBe(4);
     expect(shown).toEqual([1, 0]);
     expect(view.scene.stepsBack).toBe(true);
-  });
-
-  it('are good only if the judge says so', () => {
-    expect(['correct', 'in vain', 'aborted'].map(viewAt(QUIET, 0).isGood)).toEqual([true, false, false]);
-  });
-
-  it('are counted, and those whose process ended first have failed too', () => {
-    const verdicts = [
-      { verdict: 'correct', good: true, count: 1 },
-      { verdict: 'stale', good: false, count: 2 },
-      { verdict: UNSERVED, good: false, count: 4 },
-      { verdict: 'aborted', good: false, count: 8 },
-    ];
-    expect(countResults({ operations: [{ verdicts }, { verdicts }] as never })).toEqual({
-      overdue: 0,
-      right: 2,
-      wrong: 4,
-      unserved: 8,
-      aborted: 16,
-      failed: 28,
-      unjudged: 0,
-    });
   });
 });
 

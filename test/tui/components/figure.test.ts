@@ -22,7 +22,7 @@ test('at 80×24, both verdicts stand above the other run, and a key shows the fi
   expect(screen()).not.toContain(DUPLICATE);
   expect(screen()).not.toMatch(/\(duplicate\)|Expectations/);
   press('o');
-  expect(screen()).toContain('1 duplicate');
+  expect(screen()).toContain('1 wrong (duplicate)');
   expect(screen().split(DUPLICATE)).toHaveLength(3);
 });
 

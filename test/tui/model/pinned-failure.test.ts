@@ -16,7 +16,7 @@ function playPastBoth(changes: Partial<ControlsOptions> = {}) {
 
 test('a badge names the first one and its key, beside the request that the picture shows', () => {
   const { headline, dashboard } = playPastBoth();
-  expect(headline()).toMatch(/^ greeter-0: greet 1 .*✗ in vain at 2\.0s +y why\?/);
+  expect(headline()).toMatch(/^ greeter-0: greet 1 .*✗ wrong at 2\.0s +y why\?/);
   expect(dashboard.ui.pace.playing).toBe(true);
 });
 
@@ -45,11 +45,8 @@ test.each([
 });
 
 test.each([
-  [
-    'greetings correct: { at least: 10% }',
-    /✓ 1 expectation passed +It allows the 2 failed requests\..* y +explain the first/,
-  ],
-  ['greetings correct: { at least: 90% }', /✗ 1 of 1 expectation failed +2 requests failed/],
+  ['greetings correct: { at least: 10% }', /✓ 1 expectation passed +Requests: 2 wrong\..* y +explain the first/],
+  ['greetings correct: { at least: 90% }', /✗ 1 of 1 expectation failed +Requests: 2 wrong/],
 ])('at the end, with the check %s, the headline has the verdict', (check, verdict) => {
   const { press, screen } = openScenario(`${SCENARIO}expect: [ { ${check} } ]\n`, { size: SMALL });
   press('end');
@@ -59,7 +56,9 @@ test.each([
 test('the events list the fault and both wrong results, in order of time', () => {
   const { press, screen } = playPastBoth();
   press('9');
-  expect(screen()).toMatch(/1\.0s ▾ greeter-2 crashed\n +2\.0s ✗ in vain: greet 2\n +4\.0s ✗ in vain: greet 2/);
+  expect(screen()).toMatch(
+    /1\.0s ▾ greeter-2 crashed\n +2\.0s ✗ wrong \(in vain\): greet 2\n +4\.0s ✗ wrong \(in vain\): greet 2/,
+  );
 });
 
 test.each([

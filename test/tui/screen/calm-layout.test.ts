@@ -61,12 +61,12 @@ test('the list counts the events that it omits', () => {
 test('the pin of a wrong result expires, also at the recovery, and its count stays', () => {
   const { press, screen } = openScenario('start/superpeer', { size: SMALL });
   press(...at('21s'));
-  expect(screen()).toContain('incomplete at 0:20');
+  expect(screen()).toContain('no result (incomplete) at 0:20');
   for (const time of ['23s', '35s']) {
     press(...at(time));
     expect(screen()).not.toContain('at 0:20');
   }
-  expect(screen()).toContain('1 request failed');
+  expect(screen()).toContain('requests: 1 no result');
 });
 
 test('a notice expires while the run plays, and a branch offers its comparison', () => {

@@ -1,5 +1,6 @@
 /** Faults, joins, the system's reactions, violations and wrong results, the latest first. */
 
+import type { SessionAction } from '../../../../player/action.ts';
 import { isRoster } from '../../../../player/picture/roster.ts';
 import { formatClock } from '../format.ts';
 import { t, tRun } from '../language/t.ts';
@@ -12,6 +13,10 @@ import type { PageState } from '../worker/page-state.ts';
  */
 export const areEventsInSight = ({ eventRows, isDemonstration, scene, inspected }: PageState) =>
   eventRows.length > 0 && !isDemonstration && !isRoster(scene) && !scene.showsAllTables && inspected === null;
+
+/** An injected fault comes after its event, at its own time. A request without a result may have no event. */
+export const goToRow = ({ event, us }: { readonly event: number | null; readonly us: number }): SessionAction =>
+  event === null ? { kind: 'goTo', timeUs: us } : { kind: 'goToEvent', event, thenUs: us };
 
 interface EventsProps {
   readonly page: PageState;
@@ -28,7 +33,7 @@ export function Events({ page: { eventRows }, act, isOpen }: EventsProps) {
         {eventRows.map(({ event, timeUs, text, kind, isWrong }, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: one event can have several rows
           <li key={`${event} ${index}`} className={isWrong ? 'wrong' : ''}>
-            <button type="button" onClick={() => act({ kind: 'goToEvent', event })}>
+            <button type="button" onClick={() => act(goToRow({ event, us: timeUs }))}>
               <time>{formatClock(timeUs)}</time>
               <span>{kind === 'fault' ? <b>{tRun(text)}</b> : tRun(text)}</span>
             </button>

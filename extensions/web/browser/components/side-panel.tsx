@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import type { ExpectationStatus } from '../../../../player/view/expectations.ts';
-import { formatDuration } from '../../../../sim/base/time.ts';
+import { formatCounts } from '../../../../sim/report/requests.ts';
 import { ENGLISH, language, t, tRun, tVerdict } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { Outline } from '../worker/outline.ts';
@@ -65,20 +65,13 @@ export function SidePanel({ page, act, outline, onFilter }: TabsProps) {
 }
 
 function OperationList({ page, act }: SidePanelProps) {
-  const { answers, counts, pending, scene } = page;
+  const { answers, counts, scene } = page;
   const columns = scene.table?.columns;
-  // While a healthy run plays, the text would appear and disappear with each operation.
-  const showsPending = pending.count > 0 && (!page.playing || counts.overdue > 0);
   return (
     <section className="answers">
       <p className="hint">
-        {page.hasJudge ? t('{n} correct', { n: counts.right }) : t('{n} not judged', { n: counts.unjudged })}
-        {counts.wrong > 0 && `, ${t('{n} wrong', { n: counts.wrong })}`}
-        {counts.unserved > 0 && `, ${t('{n} unserved', { n: counts.unserved })}`}
-        {counts.overdue > 0 && `, ${t('{n} overdue', { n: counts.overdue })}`}
-        {counts.aborted > 0 && `, ${t('{n} aborted', { n: counts.aborted })}`}
-        {showsPending &&
-          `; ${t('{n} pending, oldest {time}', { n: pending.count, time: formatDuration(pending.oldestUs) })}`}
+        {/* While the run plays, the count of unfinished requests would come and go with each of them. */}
+        {tRun(formatCounts(page.playing ? { ...counts, unfinished: 0 } : counts))}
       </p>
       {answers.length === 0 && (
         <p className="hint">
@@ -116,9 +109,9 @@ function OperationList({ page, act }: SidePanelProps) {
 }
 
 function OperationRow({ page, answer, act }: SidePanelProps & { readonly answer: OperationView }) {
-  const { id, at, good, why, verdict, meaning } = answer;
+  const { id, at, good, why, result, meaning } = answer;
   const [question, text] = [tRun(answer.question), tRun(answer.answer)];
-  const verdictLabel = verdict === null ? '' : `${tVerdict(verdict)}: ${tVerdict(meaning ?? '')}`;
+  const verdictLabel = `${tRun(result)}: ${tVerdict(meaning)}`;
   const { columns, rows } = page.scene.table ?? {};
   const symbol = operationSymbol(answer, page.hasJudge);
   const values = good ? rows?.[id] : null;
@@ -133,9 +126,9 @@ function OperationRow({ page, answer, act }: SidePanelProps & { readonly answer:
         <b>{SYMBOLS[symbol]}</b>
         {values == null ? (
           <span>
-            {at}: {question} <i>{good ? text : ''}</i>
+            {at}: {question} <i>{good ? text : tRun(result)}</i>
             {/* The judge gives its reason in English. */}
-            {!good && language() !== ENGLISH && <em>{verdictLabel}</em>}
+            {!good && language() !== ENGLISH && <em>{tVerdict(meaning)}</em>}
             {why !== null && <em lang={ENGLISH}>{why}</em>}
           </span>
         ) : (
@@ -155,12 +148,11 @@ function OperationRow({ page, answer, act }: SidePanelProps & { readonly answer:
   );
 }
 
-const SYMBOLS = { good: '✓', wrong: '✕', shown: '✕', open: '◷', ended: '–', unjudged: '·' } as const;
+const SYMBOLS = { good: '✓', wrong: '✕', shown: '✕', open: '◷', unjudged: '·' } as const;
 
-/** An operation whose process ended first has no outcome, so it does not count as wrong. */
-function operationSymbol({ good, hasOutcome }: OperationView, hasJudge: boolean): keyof typeof SYMBOLS {
-  if (good) return hasJudge ? 'good' : 'unjudged';
-  return hasOutcome ? 'wrong' : 'ended';
+function operationSymbol({ good }: OperationView, hasJudge: boolean): keyof typeof SYMBOLS {
+  if (!good) return 'wrong';
+  return hasJudge ? 'good' : 'unjudged';
 }
 
 function expectationSymbol(rating: ExpectationStatus['rating']): keyof typeof SYMBOLS {

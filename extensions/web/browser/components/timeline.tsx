@@ -8,6 +8,7 @@ import { t, tRun } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { Outline } from '../worker/outline.ts';
 import type { MarkerView, PageState } from '../worker/page-state.ts';
+import { goToRow } from './events.tsx';
 import { Icon } from './icon.tsx';
 import { isPresenting } from './presenting.ts';
 import { useElementSize } from './stage.tsx';
@@ -131,10 +132,12 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
   const isBranch = page.injections.length > 0;
   const own = outline === null || isBranch ? past : [];
   const ahead = outline?.markers.filter(({ us }) => us > (own.at(-1)?.us ?? -1)) ?? [];
-  const markers = [...own, ...ahead, ...bookmarks].filter(({ kind }) => kind === 'fault' || kind === 'bookmark');
+  const markers = [...own, ...ahead, ...page.laterFaults, ...bookmarks].filter(
+    ({ kind }) => kind === 'fault' || kind === 'bookmark',
+  );
   const visit = (marker: MarkerView) => {
     const index = bookmarks.indexOf(marker);
-    act(index < 0 ? { kind: 'goToEvent', event: marker.event } : { kind: 'goToBookmark', index });
+    act(index < 0 ? goToRow(marker) : { kind: 'goToBookmark', index });
   };
   const wrong = isBranch ? page.wrong : (outline?.wrong ?? []);
   const recoveries = isBranch || outline === null ? page.recoveries : outline.recoveries;
@@ -213,12 +216,12 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
           apart(wrong, 0.004).map(({ us }) => <i key={us} className="wrong-tick" style={{ left: share(us) }} />)}
         {apart(wrong, isFew ? 0 : Math.max(0.004, MIN_TARGET / trackWidth)).map((each) => (
           <button
-            key={each.event + each.text}
+            key={each.us + each.text}
             type="button"
             title={formatTooltip([each])}
             className="mark bad"
             style={{ left: share(each.us) }}
-            onClick={() => act({ kind: 'goToEvent', event: each.event })}
+            onClick={() => act(goToRow(each))}
           >
             {isFew && (each.property === null ? t('wrong result') : t('violated'))}
           </button>

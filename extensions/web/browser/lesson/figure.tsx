@@ -8,7 +8,7 @@ import { formatCheckStatus } from '../components/check-status.ts';
 import { Messages } from '../components/messages.tsx';
 import { ArrowMarkers, ScreenReaderTable, useElementSize } from '../components/stage.tsx';
 import { formatClock } from '../format.ts';
-import { t, tRun, tVerdict } from '../language/t.ts';
+import { t, tRun } from '../language/t.ts';
 import { translateScene } from '../language/translate-state.ts';
 import { Picture } from '../picture/picture.tsx';
 import { layOutView } from '../picture/viewport.ts';
@@ -96,7 +96,7 @@ function verdictText(check: Check | null): string {
 }
 
 function countsText({ counts, messages }: PaneView): string {
-  const results = counts.map(({ name, count }) => `${count} ${tVerdict(name)}`).join(', ');
+  const results = counts.map(({ name, count }) => `${count} ${tRun(name)}`).join(', ');
   const sent = t('{n} message|{n} messages', { n: messages });
   return counts.length === 0 ? sent : `${t('Operations: {results}', { results })} · ${sent}`;
 }

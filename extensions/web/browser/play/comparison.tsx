@@ -28,8 +28,8 @@ export function Comparison({ state }: { readonly state: PlayState }) {
           </tr>
         </thead>
         <tbody>
-          {row(t('Correct results'), ({ right }) => formatMetric(right, 'ratio'), 'share')}
-          {row(t('Unserved requests'), ({ unserved }) => formatNumber(unserved))}
+          {row(t('Correct requests'), ({ right }) => formatMetric(right, 'ratio'), 'share')}
+          {row(t('No result'), ({ noResult }) => formatNumber(noResult))}
           {row(t('Live processes at the end'), ({ live }) => formatNumber(live))}
           {row(t('Messages'), ({ messages }) => formatNumber(messages))}
           {play.show.map((name, index) =>
@@ -39,7 +39,7 @@ export function Comparison({ state }: { readonly state: PlayState }) {
       </table>
       <progress aria-label={t('The next run')} value={progress ?? 0} />
       <p role="status">
-        <span className="unseen">{now && `${t('Correct results')}: ${formatMetric(now.right, 'ratio')}. `}</span>
+        <span className="unseen">{now && `${t('Correct requests')}: ${formatMetric(now.right, 'ratio')}. `}</span>
         {now?.guess != null && <b>{t('You guessed {guess}%.', { guess: now.guess })} </b>}
         {error === null ? (
           describeChanges(state)

@@ -44,7 +44,7 @@ export function PlayPanel({ store }: { readonly store: PlayStore }) {
           <Comparison state={state} />
           <Refusal error={error} />
           <label className="guess">
-            {t('Guess first: what percentage of the results will be correct?')}
+            {t('Guess first: what percentage of the requests will be correct?')}
             <input
               type="number"
               min={0}

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { toOperationView } from '../../../../../extensions/web/browser/worker/page-state.ts';
-import { countResults } from '../../../../../player/view/statistics.ts';
 import { loadText } from '../../../../support/load-text.ts';
 import { counters, TWO_REQUESTS } from '../../../../support/systems/counters.ts';
 import { playedTo, viewModelOf } from '../../../../support/ui/panel-props.ts';
@@ -10,6 +9,6 @@ const { plan } = loadText(TWO_REQUESTS, { systems: new Map([['counters', counter
 test('the list of answers says "not judged" for a system without a judge', () => {
   const player = playedTo(plan, 3_000_000);
   const view = viewModelOf(player);
-  expect(countResults(view.statistics)).toMatchObject({ right: 0, wrong: 0, unjudged: 2 });
-  expect(toOperationView(player.simulation.history[0], view).verdict).toBe('not judged');
+  expect(view.statistics.counts).toMatchObject({ correct: 2, wrong: 0, judged: false });
+  expect(toOperationView(player.simulation.history[0], view).result).toBe('not judged');
 });
