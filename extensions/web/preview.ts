@@ -22,7 +22,7 @@ export interface PreviewResult {
   readonly live: number;
   readonly messages: number;
   /** The measures that were asked for. A value is null if the run has none. */
-  readonly shown: readonly { readonly name: string; readonly value: number | null; readonly unit: string }[];
+  readonly shown: readonly { readonly value: number | null; readonly unit: string }[];
   /** The plan's expectations, as sentences. For a challenge, these are its goal. */
   readonly expectations: readonly Pick<ExpectationResult, 'text' | 'result' | 'finding'>[];
   readonly hasPassed: boolean;
@@ -70,7 +70,6 @@ function summarize(simulation: Simulation, show: readonly string[]): PreviewResu
     shown: show.map((name) => {
       const measure = measures.get(name) ?? { name, unit: '', description: '' };
       return {
-        name: plan.system.metrics[name]?.label ?? name,
         value: measureValue(values, measure),
         unit: measure.unit,
       };

@@ -29,7 +29,16 @@ export function attachPunctuation(words: RichText): RichText {
   });
 }
 
-/** A file name for the current position, without an extension: `chord-ring-1204`. */
-export function fileName({ about, events }: { readonly about: { readonly file: string }; readonly events: number }) {
-  return `${about.file.replace(/^.*[\\/]/, '').replace(/\.\w+$/, '')}-${events}`;
+interface Named {
+  readonly about: { readonly file: string };
+  readonly events: number;
 }
+
+const baseName = ({ about }: Named) => about.file.replace(/^.*[\\/]/, '').replace(/\.\w+$/, '');
+
+/** A file name for the current position, without an extension: `chord-ring-1204`. */
+export const fileName = (page: Named) => `${baseName(page)}-${page.events}`;
+
+/** The same for an HTML file. That of a lecture has no position. */
+export const htmlFileName = (page: Named & { readonly lecture: unknown }) =>
+  page.lecture === null ? fileName(page) : baseName(page);

@@ -5,16 +5,23 @@ import { FORMATS } from '../../../sim/base/formats.ts';
 import { pruneTranslations } from '../translations/prune-translations.ts';
 import { download } from './download.ts';
 import { site } from './hosting.ts';
+import { t } from './language/t.ts';
 
-/** @throws if the site cannot be reached any more. */
-export async function saveHtmlFile(run: RunData, name: string): Promise<void> {
-  const data = JSON.stringify({ format: FORMATS.run, ...run }).replaceAll('<', '\\u003c');
+/**
+ * @param readRun is called only when nothing can fail any more, so it may count the run as saved.
+ * @returns the sentence that tells the user the result.
+ */
+export async function saveHtmlFile(readRun: () => RunData | Promise<RunData>, name: string): Promise<string> {
   const empty = site === undefined ? templateFromDocument() : await fetchTemplate(site);
+  if (empty === null) return t('Not saved: the server does not respond.');
+  const run = await readRun();
+  const data = JSON.stringify({ format: FORMATS.run, ...run }).replaceAll('<', '\\u003c');
   const html = pruneTranslations(empty, run).replace(
     '</noscript>',
     (end) => `${end}\n<script type="application/json" id="run">${data}</script>`,
   );
   download(`${name}.html`, new Blob([html], { type: 'text/html' }));
+  return t('Saved as {file}.', { file: `${name}.html` });
 }
 
 /** Whether this HTML file has the run. The values of its controls are in the URL. */
@@ -33,8 +40,12 @@ function templateFromDocument(): string {
   return `<!doctype html>\n${copy.outerHTML}\n`;
 }
 
-async function fetchTemplate(root: string): Promise<string> {
-  const response = await fetch(`${root}one-page.txt`);
-  if (!response.ok) throw new Error(`one-page.txt: ${response.status}`);
-  return response.text();
+/** Null if the site cannot be reached any more. */
+async function fetchTemplate(root: string): Promise<string | null> {
+  try {
+    const response = await fetch(`${root}one-page.txt`);
+    return response.ok ? await response.text() : null;
+  } catch {
+    return null;
+  }
 }

@@ -6,6 +6,7 @@ import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { RunData } from '../../../player/run-data.ts';
 import { parseClock } from '../../../sim/base/parse-clock.ts';
+import { takeDroppedRun } from './components/dropped-run.tsx';
 import { OpenFilePage } from './components/files.tsx';
 import { Page } from './components/page.tsx';
 import { followTheme } from './components/theme.tsx';
@@ -52,6 +53,19 @@ async function start(): Promise<void> {
     if (!isEmbedded) autoplay(session);
     return session;
   };
+  const askForFile = (failure?: string) =>
+    draw(() => <OpenFilePage engine={version ?? ''} failure={failure} onOpen={showFile} />);
+  // A file that cannot be played leads back to the question, with the reason.
+  const showFile = (run: RunData) => {
+    const session = show(run);
+    const unsubscribe = session.subscribe(() => {
+      const { page, failure } = session.getSnapshot();
+      if (page !== null) unsubscribe();
+      if (page !== null || failure === null) return;
+      session.close();
+      askForFile(failure);
+    });
+  };
   const here = elementText('run');
   if (here !== null && !hasRunInUrl()) {
     const session = show(applyUrlOverrides(JSON.parse(here) as RunData));
@@ -60,10 +74,9 @@ async function start(): Promise<void> {
     return;
   }
   addEventListener('hashchange', () => location.reload());
-  if (location.hash === '') {
-    draw(() => <OpenFilePage engine={version ?? ''} onOpen={show} />);
-    return;
-  }
+  const dropped = takeDroppedRun();
+  if (dropped !== null) return showFile(dropped);
+  if (location.hash === '') return askForFile();
   const run = await decodeRun(location.hash.slice(1)).catch((error) =>
     error instanceof LinkTooLargeError ? 'too large' : null,
   );

@@ -38,6 +38,8 @@ export interface RemoteState {
   readonly hasActed: boolean;
   /** The session's `hasUnsavedEdits`. An edit sets it at once, since the next frame may come too late. */
   readonly hasEdits: boolean;
+  /** The same for the injections that are in no file, and for new answers in an opened submission. */
+  readonly hasChanges: boolean;
   /** The recording of an edited run that another has replaced, until the user saves or discards it. */
   readonly unsaved: TextFile | null;
 }
@@ -77,7 +79,8 @@ export class RemoteSession {
   readonly act: Act = (action) => {
     const hasEdits =
       this.state.hasEdits || ['bookmark', 'editBookmark', 'deleteBookmark', 'deleteBranch'].includes(action.kind);
-    this.state = { ...this.state, hasActed: true, hasEdits };
+    const hasChanges = this.state.hasChanges || ['whatIf', 'operate'].includes(action.kind);
+    this.state = { ...this.state, hasActed: true, hasEdits, hasChanges };
     this.send(this.worker, { kind: 'act', action });
   };
 
@@ -140,9 +143,18 @@ export class RemoteSession {
   }
 
   /** The run on the screen at this moment. @param sheet makes it a submission. */
-  async capture(sheet?: SubmissionDetails): Promise<RunData> {
+  capture(sheet?: SubmissionDetails): Promise<RunData> {
+    return this.captureAs('captureRun', sheet);
+  }
+
+  /** The same for a file that is saved at once: the work in it counts as saved. A lecture opens at its start. */
+  captureFile(sheet?: SubmissionDetails): Promise<RunData> {
+    return this.captureAs('captureFile', sheet);
+  }
+
+  private async captureAs(kind: 'captureRun' | 'captureFile', sheet: SubmissionDetails | undefined): Promise<RunData> {
     const { worker } = this;
-    const call = worker.call({ kind: 'captureRun', sheet });
+    const call = worker.call({ kind, sheet });
     call.catch((error) => this.fail(worker, error));
     return { ...this.state.run, ...(await call) };
   }
@@ -160,7 +172,7 @@ export class RemoteSession {
     const onUpdate = (update: SessionUpdate) => {
       if ('frame' in update) {
         if (worker !== this.worker) this.switchTo(worker, run, opened, actions.length > 0);
-        this.showFrame(update.frame);
+        this.showFrame(update.frame, update.hasChanges);
         return;
       }
       opened = update.opened;
@@ -185,12 +197,18 @@ export class RemoteSession {
     if (needsOutline) this.lookAhead();
   }
 
-  private showFrame(page: PageState): void {
+  private showFrame(page: PageState, hasChanges: boolean): void {
     const { run, page: previous, hasDiverged, hasActed } = this.state;
     const hasArrived = !hasActed && previous?.seekProgress !== null && page.seekProgress === null;
     const isSame = page.events === run.event && page.fingerprint === run.fingerprint;
     const differs = hasArrived && run.fingerprint !== null && !isSame;
-    this.change({ page, atMs: performance.now(), hasEdits: page.hasUnsavedEdits, hasDiverged: hasDiverged || differs });
+    this.change({
+      page,
+      atMs: performance.now(),
+      hasEdits: page.hasUnsavedEdits,
+      hasChanges,
+      hasDiverged: hasDiverged || differs,
+    });
   }
 
   /** For requests without a result. */
@@ -228,6 +246,7 @@ function initialState(run: RunData): RemoteState {
     hasDiverged: false,
     hasActed: false,
     hasEdits: false,
+    hasChanges: false,
     unsaved: null,
   };
 }

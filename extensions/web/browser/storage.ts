@@ -11,10 +11,12 @@ export function readStorage(name: string, where: StorageArea = 'localStorage'): 
   }
 }
 
-export function writeStorage(name: string, value: string, where: StorageArea = 'localStorage'): void {
+/** @returns false if the browser refused it. */
+export function writeStorage(name: string, value: string, where: StorageArea = 'localStorage'): boolean {
   try {
     window[where].setItem(`peerscope.${name}`, value);
+    return true;
   } catch {
-    // The choice still holds for this page.
+    return false;
   }
 }

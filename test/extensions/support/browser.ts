@@ -1,6 +1,6 @@
 /** A real browser for the tests of the page. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { vi } from 'vitest';
@@ -76,6 +76,11 @@ export async function newTab(
     if (message.type() === 'error') problems.push(message.text());
   });
   page.on('dialog', (dialog) => {
+    if (dialog.type() === 'beforeunload') {
+      // A test may leave its work behind. One that waits for this question answers it.
+      if (page.listenerCount('dialog') === 1) void dialog.accept();
+      return;
+    }
     problems.push(`a dialog: ${dialog.message()}`);
     void dialog.dismiss();
   });
@@ -89,6 +94,28 @@ export async function open({ page, problems }: Tab, file: string, hash = ''): Pr
   problems.length = 0;
   await page.goto(pathToFileURL(file).href + hash);
   await page.locator('[data-fingerprint][aria-busy=false] #picture').waitFor();
+}
+
+/** Whether the browser would ask before it leaves the page. */
+export const asksToStay = (page: Page) =>
+  page.evaluate<boolean>("!dispatchEvent(new Event('beforeunload', { cancelable: true }))");
+
+/** Tries to leave the page, waits for the browser's question, and stays. */
+export async function refuseToLeave(page: Page, how: 'location.reload()' | 'history.back()'): Promise<void> {
+  await Promise.all([
+    page.waitForEvent('dialog').then((dialog) => dialog.dismiss()),
+    page.evaluate(`void setTimeout(() => ${how})`),
+  ]);
+}
+
+/** Drops a file on the page, as from a folder of the desktop. */
+export async function drop(page: Page, file: string, event = 'drop'): Promise<void> {
+  const given = JSON.stringify([readFileSync(file, 'latin1'), basename(file)]);
+  await page.evaluate(`(([content, name]) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([Uint8Array.from(content, (each) => each.charCodeAt(0))], name));
+    document.body.dispatchEvent(new DragEvent('${event}', { dataTransfer, bubbles: true }));
+  })(${given})`);
 }
 
 /** Requests to a site that a test serves. */

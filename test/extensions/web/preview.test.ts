@@ -45,12 +45,10 @@ describe('a trial', () => {
         "shares": [],
         "shown": [
           {
-            "name": "round trip",
             "unit": "us",
             "value": 70000,
           },
           {
-            "name": "unknown",
             "unit": "",
             "value": null,
           },

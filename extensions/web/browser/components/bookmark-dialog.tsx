@@ -1,4 +1,4 @@
-/** Adds a bookmark to the session, or edits or deletes one of this moment. */
+/** Adds a bookmark to the session, or edits or deletes those of this moment. Nothing changes before "Done". */
 import { type FormEvent, useId, useState } from 'react';
 import type { EditableBookmark } from '../../../../player/recording/cues.ts';
 import { formatClock } from '../format.ts';
@@ -21,24 +21,24 @@ export function BookmarkDialog({ page, act, onClose }: Props) {
   const form = useId();
   const [edited, setEdited] = useState(page.editableBookmarks.at(0));
   const [texts, setTexts] = useState(toTexts(edited));
+  const [deleted, setDeleted] = useState<readonly number[]>([]);
   const [title, note, ask] = [texts.title, texts.note, texts.ask].map((each) => each.trim());
   const isChanged = title + note + ask !== '' && JSON.stringify(texts) !== JSON.stringify(toTexts(edited));
+  const isEditedDeleted = edited !== undefined && deleted.includes(edited.index);
   useUnloadWarning(isChanged);
   const open = (bookmark: EditableBookmark | undefined) => {
     setEdited(bookmark);
     setTexts(toTexts(bookmark));
   };
-  const remove = (index: number) => {
-    act({ kind: 'deleteBookmark', index });
-    if (index === edited?.index) open(undefined);
-    else if (edited && index < edited.index) setEdited({ ...edited, index: edited.index - 1 });
-  };
+  const toggle = (index: number) =>
+    setDeleted(deleted.includes(index) ? deleted.filter((each) => each !== index) : [...deleted, index]);
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const target = edited
-      ? ({ kind: 'editBookmark', index: edited.index } as const)
-      : ({ kind: 'bookmark', panel: null } as const);
-    if (isChanged) act({ ...target, title, note, ask: ask || null });
+    const typed = { title, note, ask: ask || null };
+    // In this order, no action moves the index that a later one uses.
+    if (isChanged && edited && !isEditedDeleted) act({ kind: 'editBookmark', index: edited.index, ...typed });
+    for (const index of deleted.toSorted((a, b) => b - a)) act({ kind: 'deleteBookmark', index });
+    if (isChanged && !edited) act({ kind: 'bookmark', panel: null, ...typed });
     onClose();
   };
   // As on the dashboard's clock, so that a teacher can copy the time into a draft.
@@ -48,6 +48,7 @@ export function BookmarkDialog({ page, act, onClose }: Props) {
       title={t('Bookmark at {time}', { time: formatClock(truncatedUs, 3) })}
       close={t('Cancel')}
       onClose={onClose}
+      focus="input"
       choices={
         <button type="submit" form={form} className="main">
           {t('Done')}
@@ -55,36 +56,43 @@ export function BookmarkDialog({ page, act, onClose }: Props) {
       }
     >
       <form id={form} className="bookmark-form" onSubmit={submit}>
-        <Field label={t('Title')} value={texts.title} onChange={(title) => setTexts({ ...texts, title })} />
-        <Field label={t('Note')} value={texts.note} isLong onChange={(note) => setTexts({ ...texts, note })} />
-        <Field
-          label={t('Question')}
-          value={texts.ask}
-          isLong={edited?.ask?.includes('\n') === true}
-          onChange={(ask) => setTexts({ ...texts, ask })}
-        />
         {page.bookmarksHere.map(({ index, text }) => (
           <p key={index}>
-            {t('Already here: {title}', { title: text })}{' '}
+            {deleted.includes(index) ? <del>{text}</del> : t('Already here: {title}', { title: text })}{' '}
             {page.editableBookmarks
-              .filter((each) => each.index === index && index !== edited?.index)
+              .filter((each) => each.index === index && index !== edited?.index && !deleted.includes(index))
               .map((each) => (
                 <button key={each.index} type="button" className="link" disabled={isChanged} onClick={() => open(each)}>
                   {t('Edit')}
                 </button>
               ))}{' '}
-            <button type="button" className="link" onClick={() => remove(index)}>
-              {t('Delete')}
+            <button type="button" className="link" onClick={() => toggle(index)}>
+              {deleted.includes(index) ? t('Undo') : t('Delete')}
             </button>
           </p>
         ))}
         {edited && (
           <p>
-            <button type="button" className="link" disabled={isChanged} onClick={() => open(undefined)}>
+            <button
+              type="button"
+              className="link"
+              disabled={isChanged && !isEditedDeleted}
+              onClick={() => open(undefined)}
+            >
               {t('Add another bookmark')}
             </button>
           </p>
         )}
+        <div className="fields" inert={isEditedDeleted}>
+          <Field label={t('Title')} value={texts.title} onChange={(title) => setTexts({ ...texts, title })} />
+          <Field label={t('Note')} value={texts.note} isLong onChange={(note) => setTexts({ ...texts, note })} />
+          <Field
+            label={t('Question')}
+            value={texts.ask}
+            isLong={edited?.ask?.includes('\n') === true}
+            onChange={(ask) => setTexts({ ...texts, ask })}
+          />
+        </div>
       </form>
     </Dialog>
   );

@@ -6,6 +6,7 @@ import { language, t, tRun } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { BranchView, PageState } from '../worker/page-state.ts';
 import { Comparison } from './comparison.tsx';
+import { Confirm } from './confirm.tsx';
 import { Dialog } from './dialog.tsx';
 
 interface BranchesProps {
@@ -74,31 +75,23 @@ function Branch({ branch, act }: BranchProps) {
 
 function DeleteButton({ branch: { id, name, changes, bookmarks }, act }: BranchProps) {
   const [asks, setAsks] = useState(false);
-  const confirm = () => {
-    setAsks(false);
-    act({ kind: 'deleteBranch', timeline: id });
-  };
   return (
     <>
       <button type="button" className="link" onClick={() => setAsks(true)}>
         {t('Delete')}
       </button>
       {asks && (
-        <Dialog
+        <Confirm
           title={t('Delete {branch} with its bookmarks?', { branch: tRun(name) })}
-          close={t('Cancel')}
+          action={t('Delete')}
+          onConfirm={() => act({ kind: 'deleteBranch', timeline: id })}
           onClose={() => setAsks(false)}
-          choices={
-            <button type="button" className="main" onClick={confirm}>
-              {t('Delete')}
-            </button>
-          }
         >
           <p>{changes.map(({ text }) => tRun(text)).join(', ')}</p>
           {[...new Set(bookmarks)].map((text) => (
             <p key={text}>“{text}”</p>
           ))}
-        </Dialog>
+        </Confirm>
       )}
     </>
   );

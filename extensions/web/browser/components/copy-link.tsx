@@ -12,8 +12,8 @@ import { Dialog } from './dialog.tsx';
 
 export interface SharedRun {
   readonly url: string;
-  /** The same run as data, for an HTML file. */
-  readonly run: RunData;
+  /** The same run as data, for an HTML file that is being saved. */
+  readonly readRun: () => RunData | Promise<RunData>;
   /** The name of that file, without its extension. */
   readonly name: string;
 }
@@ -21,7 +21,7 @@ export interface SharedRun {
 /** @param path the page of the site that opens the run. A standalone HTML file opens it itself. */
 export async function share(run: RunData, name: string, path = 'run.html'): Promise<SharedRun> {
   const opener = site === undefined ? location.href.replace(/[?#].*$/, '') : siteUrl(path);
-  return { url: `${opener}#${await encodeRun(run)}`, run, name };
+  return { url: `${opener}#${await encodeRun(run)}`, readRun: () => run, name };
 }
 
 interface CopyLinkProps {
@@ -79,7 +79,7 @@ interface LocalLinkWarningProps {
   readonly onClose: () => void;
 }
 
-function LocalLinkWarning({ shared: { url, run, name }, isFrame, onClose }: LocalLinkWarningProps) {
+function LocalLinkWarning({ shared: { url, readRun, name }, isFrame, onClose }: LocalLinkWarningProps) {
   const [result, setResult] = useState('');
   const [showsLink, setShowsLink] = useState(false);
   const text = clipboardText(url, isFrame);
@@ -87,11 +87,7 @@ function LocalLinkWarning({ shared: { url, run, name }, isFrame, onClose }: Loca
     setShowsLink(true);
     setResult((await copy(text)) ? t('Copied') : t('Not copied: the browser refused it'));
   };
-  const save = () =>
-    saveHtmlFile(run, name).then(
-      () => setResult(t('Saved as {file}.', { file: `${name}.html` })),
-      () => setResult(t('Not saved: the server does not respond.')),
-    );
+  const save = () => saveHtmlFile(readRun, name).then(setResult);
   return (
     <Dialog
       title={

@@ -12,14 +12,17 @@ interface DialogProps {
   readonly close?: string;
   /** Closing it loses work, so Escape does not. */
   readonly needsChoice?: boolean;
+  /** Selects the element that gets the focus, in place of the first one. */
+  readonly focus?: string;
 }
 
-export function Dialog({ title, onClose, children, choices, close = t('Close'), needsChoice }: DialogProps) {
+export function Dialog({ title, onClose, children, choices, close = t('Close'), needsChoice, focus }: DialogProps) {
   return (
     <dialog
       ref={(dialog) => {
         if (dialog?.open !== false) return;
         dialog.showModal();
+        if (focus !== undefined) dialog.querySelector<HTMLElement>(focus)?.focus();
         // The first button gets the focus, which scrolls a long dialog to its end.
         dialog.scrollTop = 0;
       }}

@@ -3,7 +3,9 @@
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import type { RunData } from '../../../../player/run-data.ts';
 import { copyPicture, download, savePng, saveSvg } from '../download.ts';
-import { fileName } from '../format.ts';
+import { fileName, htmlFileName } from '../format.ts';
+import { isEmbedded } from '../hosting.ts';
+import { saveHtmlFile } from '../html-file.ts';
 import { LanguageMenu } from '../language/menu.tsx';
 import { t } from '../language/t.ts';
 import { AuthorMenuItem } from '../lesson/author/buttons.tsx';
@@ -15,6 +17,8 @@ import type { TextFile } from '../worker/downloads.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { BookmarkDialog } from './bookmark-dialog.tsx';
 import { Dialog } from './dialog.tsx';
+import { useDrop } from './drop.ts';
+import { DropInvitation, FileProblem } from './dropped-run.tsx';
 import { useKeys } from './keys.ts';
 import { closeMenu, Menu } from './menu.tsx';
 import { useUnloadWarning } from './unload.ts';
@@ -39,6 +43,8 @@ export function FileMenu({ session, page }: MenuProps) {
   const name = fileName(page);
   const [{ mode }, author] = useAuthor();
   const [isBookmarking, setBookmarking] = useState(false);
+  const [result, setResult] = useState<string | null>(null);
+  const savePage = () => saveHtmlFile(() => session.captureFile(), htmlFileName(page)).then(setResult);
   const bookmark = () => {
     session.act({ kind: 'pause' });
     setBookmarking(true);
@@ -53,12 +59,18 @@ export function FileMenu({ session, page }: MenuProps) {
         <AuthorMenuItem page={page} />
         {entry(t('Submit'), openSubmissionDialog)}
         <hr />
+        {page.lesson === null && entry(t('Save as an HTML file'), savePage)}
         {entry(t('Picture, as SVG'), () => saveSvg('#picture', `${name}.svg`))}
         {entry(t('Picture, as PNG'), () => savePng(`${name}.png`))}
         {entry(t('Picture, copied'), copyPicture)}
         {entry(t('Requests, as a table (CSV)'), () => session.download('exportAnswers'))}
         {entry(t('Recording, for Peerscope'), () => session.download('exportRecording'))}
       </Menu>
+      {result !== null && (
+        <Dialog title={t('Save as an HTML file')} onClose={() => setResult(null)}>
+          <p>{result}</p>
+        </Dialog>
+      )}
       {isBookmarking && <BookmarkDialog page={page} act={session.act} onClose={() => setBookmarking(false)} />}
     </>
   );
@@ -69,7 +81,7 @@ export function FileOpener({ session, state }: { readonly session: RemoteSession
   const [waiting, setWaiting] = useState<RunData | null>(null);
   const [isOver, setOver] = useState(false);
   const { openError, run, page } = state;
-  const isChanged = state.hasEdits || page?.branches.some(({ name }) => name.startsWith('branch')) === true;
+  const isChanged = state.hasEdits || state.hasChanges;
   const take = useCallback(
     (file: File | undefined) => {
       setOver(false);
@@ -80,7 +92,8 @@ export function FileOpener({ session, state }: { readonly session: RemoteSession
     [session, run, isChanged],
   );
   useDrop(take, setOver);
-  useUnloadWarning(state.hasEdits || state.unsaved !== null);
+  // An embedded run has no menu to save with, and must not hold up the page around it.
+  useUnloadWarning(!isEmbedded && (isChanged || state.unsaved !== null));
   const title = page === null ? undefined : t(page.about.title);
   useEffect(() => {
     if (title !== undefined) document.title = `${title} · Peerscope`;
@@ -99,12 +112,8 @@ export function FileOpener({ session, state }: { readonly session: RemoteSession
           target.value = '';
         }}
       />
-      {isOver && <p className="drop">{t('Drop a scenario, a recording or an HTML file here to open it.')}</p>}
-      {openError !== null && (
-        <Dialog title={t('This file cannot be opened')} onClose={() => session.setOpenError(null)}>
-          <pre>{openError}</pre>
-        </Dialog>
-      )}
+      {isOver && <DropInvitation />}
+      {openError !== null && <FileProblem problem={openError} onClose={() => session.setOpenError(null)} />}
       {state.unsaved !== null && <UnsavedDialog file={state.unsaved} onClose={session.forgetEdits} />}
       {waiting !== null && (
         <Dialog
@@ -155,9 +164,16 @@ function UnsavedDialog({ file, onClose }: { readonly file: TextFile; readonly on
   );
 }
 
+interface OpenFilePageProps {
+  readonly engine: string;
+  /** Why the last file could not be played. */
+  readonly failure?: string | undefined;
+  readonly onOpen: (run: RunData) => void;
+}
+
 /** The page before any run is open. */
-export function OpenFilePage({ engine, onOpen }: { readonly engine: string; readonly onOpen: (run: RunData) => void }) {
-  const [problem, setProblem] = useState('');
+export function OpenFilePage({ engine, failure = '', onOpen }: OpenFilePageProps) {
+  const [problem, setProblem] = useState(failure);
   const take = useCallback(
     (file: File | undefined) => {
       if (file !== undefined) readRunFile(file, engine).then(onOpen, ({ message }: Error) => setProblem(message));
@@ -174,33 +190,4 @@ export function OpenFilePage({ engine, onOpen }: { readonly engine: string; read
       <p role="status">{problem}</p>
     </main>
   );
-}
-
-const ignore = () => {};
-
-/** Handles files that are dropped anywhere in the window, before any element does. */
-export function useDrop(take: (file: File | undefined) => void, setOver: (isOver: boolean) => void = ignore): void {
-  useEffect(() => {
-    const hasFile = ({ dataTransfer }: DragEvent) => dataTransfer?.types.includes('Files') === true;
-    const onDrag = (event: DragEvent) => {
-      if (!hasFile(event)) return;
-      event.preventDefault();
-      // A `dragleave` without a related target means that the pointer has left the window.
-      setOver(event.type === 'dragover' || event.relatedTarget !== null);
-    };
-    const onDrop = (event: DragEvent) => {
-      if (!hasFile(event)) return;
-      event.preventDefault();
-      event.stopPropagation();
-      take(event.dataTransfer?.files[0]);
-    };
-    addEventListener('dragover', onDrag);
-    addEventListener('dragleave', onDrag);
-    addEventListener('drop', onDrop, { capture: true });
-    return () => {
-      removeEventListener('dragover', onDrag);
-      removeEventListener('dragleave', onDrag);
-      removeEventListener('drop', onDrop, { capture: true });
-    };
-  }, [take, setOver]);
 }

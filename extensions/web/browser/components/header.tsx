@@ -1,7 +1,6 @@
 /** The header: the run's title, and the menus for sharing and saving. */
 
-import { useState } from 'react';
-import { fileName, formatClock, formatSystem } from '../format.ts';
+import { formatClock, formatSystem, htmlFileName } from '../format.ts';
 import { site } from '../hosting.ts';
 import { isInDocument } from '../html-file.ts';
 import { withLanguage } from '../language/choice.ts';
@@ -18,7 +17,6 @@ import { FullScreenButton } from './full-screen.tsx';
 import { Logo } from './icon.tsx';
 import { Menu } from './menu.tsx';
 import { ThemeButton } from './theme.tsx';
-import { useUnloadWarning } from './unload.ts';
 
 interface HeaderProps {
   readonly page: PageState;
@@ -31,13 +29,7 @@ export function Header({ page, session, play }: HeaderProps & { readonly play: P
   const isChanged = page.lecture
     ? page.lecture.part === null
     : branches.some(({ id, name, isCurrent }) => id !== 0 && isCurrent && !(page.lesson && name === 'recording'));
-  const [isLeaving, setLeaving] = useState(false);
-  // The editor takes only the scenario, and the back button may load this page again, without its branches.
-  useUnloadWarning(isLeaving && branches.some(({ name }) => name.startsWith('branch')));
-  const edit = async () => {
-    setLeaving(true);
-    location.assign((await shareRun('edit.html', page, session)).url);
-  };
+  const edit = async () => location.assign((await shareRun('edit.html', page, session)).url);
   return (
     <header>
       <HomeLink />
@@ -97,12 +89,13 @@ export function EmbeddedHeader({ page }: { readonly page: PageState }) {
 
 /** A URL for the current moment, with the user's changes. */
 async function shareRun(path: string, page: PageState, session: RemoteSession): Promise<SharedRun> {
-  const [run, name] = [await session.capture(), fileName(page)];
+  const [run, name] = [await session.capture(), htmlFileName(page)];
+  const readRun = () => session.captureFile();
   const needsEvent = page.lecture !== null || (page.lesson === null && page.isWithinInstant);
-  if (site !== undefined || needsEvent || !isInDocument(run)) return share(run, name, path);
+  if (site !== undefined || needsEvent || !isInDocument(run)) return { ...(await share(run, name, path)), readRun };
   // In the one run of a standalone HTML file, the time is enough. A lesson opens at one of its steps.
   const fragment = page.lesson === null ? `#${formatClock(page.nowUs, 6)}` : '';
-  return { url: location.href.replace(/#.*$/, '') + fragment, run, name };
+  return { url: location.href.replace(/#.*$/, '') + fragment, readRun, name };
 }
 
 function ShareMenu({ page, session }: HeaderProps) {

@@ -146,6 +146,7 @@ function keyBindings(page: PageState | null, act: Act): Readonly<Record<string, 
     ...(page !== null && isPresenting(page)
       ? { ArrowRight: byStep(1), PageDown: byStep(1), ArrowLeft: byStep(-1), PageUp: byStep(-1) }
       : { ArrowRight: byEvent(1), ArrowLeft: byEvent(-1) }),
+    ...(page?.lecture && { Home: () => act({ kind: 'goTo', timeUs: 0 }) }),
     '!': () => act({ kind: 'goToMarker', direction: 1, which: 'wrong' }),
     y: () => act({ kind: 'why' }),
     h: () => act({ kind: 'setSpeed', speed: page?.hops ? REAL_TIME : HOPS }),

@@ -1,6 +1,9 @@
+/**
+ * The one rule against lost work, for all screens. Work that is in no file, and that the browser has
+ * not stored, exists only in this tab. The browser then asks before it reloads, closes or leaves it.
+ */
 import { useEffect } from 'react';
 
-/** While something is unsaved, the browser asks before it reloads, closes or leaves the page. */
 export function useUnloadWarning(isUnsaved: boolean): void {
   useEffect(() => {
     if (!isUnsaved) return;

@@ -4,17 +4,24 @@ import type { EditorView } from '@codemirror/view';
 import { Fragment, type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react';
 import type { RunData } from '../../../../player/run-data.ts';
 import { decodeText } from '../../../../sim/files/text.ts';
-import { useDrop } from '../components/files.tsx';
+import { Confirm } from '../components/confirm.tsx';
+import { useDrop } from '../components/drop.ts';
+import { FileProblem, openInRunPage } from '../components/dropped-run.tsx';
+import { useUnloadWarning } from '../components/unload.ts';
 import { download } from '../download.ts';
 import { language, t } from '../language/t.ts';
+import { hasRun } from '../open-file.ts';
 import type { Assistant } from './assistant.ts';
 import { Diagnostics } from './diagnostics.tsx';
 import { Settings } from './settings.tsx';
 import { createTextView, goTo, replaceText, underline } from './text-view.ts';
 import { Toolbar } from './toolbar.tsx';
 import { Traits } from './traits.tsx';
+import { useRunInUrl, wasUnsaved } from './url.ts';
 import { useValidation, type Validation, validate } from './validation.ts';
 import { Verdict } from './verdict.tsx';
+
+type Scenario = RunData['scenario'];
 
 interface EditorProps {
   readonly initial: RunData;
@@ -31,7 +38,13 @@ interface ShownRun extends Pick<Validation, 'run' | 'fragment'> {
 
 export function Editor({ initial, assistant }: EditorProps) {
   const [run, setRun] = useState(initial);
-  const [savedText, setSavedText] = useState(initial.scenario.text);
+  // What was opened or saved last. Null after a reload with unsaved work.
+  const [saved, setSaved] = useState(() => (wasUnsaved() ? null : initial));
+  const isUnsaved = saved === null || !isSame(run, saved);
+  useUnloadWarning(isUnsaved);
+  useRunInUrl(run, isUnsaved);
+  const [waiting, setWaiting] = useState<Scenario | null>(null);
+  const [problem, setProblem] = useState<string | null>(null);
   const [shown, setShown] = useState<ShownRun | null>(null);
   const [tab, setTab] = useState<'text' | 'run'>('text');
   const view = useRef<EditorView>(null);
@@ -61,27 +74,28 @@ export function Editor({ initial, assistant }: EditorProps) {
     if (isFirst && validation?.diagnostics.length === 0) show(validation);
   }, [validation, isFirst, show]);
 
-  const open = useCallback(
-    async (file: File | undefined) => {
-      if (file === undefined) return;
-      const isChanged = scenario.text !== savedText;
-      if (isChanged && !confirm(t('Replace your text with {file}? Undo brings it back.', { file: file.name }))) return;
-      const text = await readFileText(file);
-      if (text === null) return;
-      if (view.current !== null) replaceText(view.current, text);
-      setRun((last) => ({ ...last, scenario: { file: file.name, text }, seed: null, overrides: [] }));
-      setSavedText(text);
-      setShown(null);
-    },
-    [scenario, savedText],
-  );
+  const replace = (scenario: Scenario) => {
+    const next = { ...run, scenario, seed: null, overrides: [] };
+    if (view.current !== null) replaceText(view.current, scenario.text);
+    setRun(next);
+    setSaved(next);
+    setShown(null);
+  };
+
+  const read = async (file: File) => {
+    if (await hasRun(file)) return openInRunPage(file);
+    const next = await readScenario(file);
+    if (isUnsaved) setWaiting(next);
+    else replace(next);
+  };
+  const open = (file: File | undefined) => file && read(file).catch(({ message }: Error) => setProblem(message));
   useDrop(open);
 
   const save = async (name: string) => {
     // A text with a syntax error is saved as it is.
     const text = await assistant.call({ kind: 'exportScenario', run }).catch(() => scenario.text);
     download(name, new Blob([text], { type: 'application/yaml' }));
-    setSavedText(scenario.text);
+    setSaved(run);
   };
 
   const host = useCallback(
@@ -145,16 +159,32 @@ export function Editor({ initial, assistant }: EditorProps) {
           </button>
         </div>
       </main>
+      {problem !== null && <FileProblem problem={problem} onClose={() => setProblem(null)} />}
+      {waiting !== null && (
+        <Confirm
+          title={t('Replace your text with {file}?', { file: waiting.file })}
+          action={t('Replace')}
+          onConfirm={() => replace(waiting)}
+          onClose={() => setWaiting(null)}
+        >
+          <p>{t('Your changes are not saved.')}</p>
+        </Confirm>
+      )}
     </div>
   );
 }
 
-/** Null if the file has no text; then the user is told why. */
-async function readFileText(file: File): Promise<string | null> {
+/** Whether "Save" would write the same file. */
+const isSame = (a: RunData, b: RunData) =>
+  a.scenario.text === b.scenario.text &&
+  a.seed === b.seed &&
+  JSON.stringify(a.overrides) === JSON.stringify(b.overrides);
+
+/** @throws Error if the file has no text. */
+async function readScenario(file: File): Promise<Scenario> {
   try {
-    return decodeText(new Uint8Array(await file.arrayBuffer()));
+    return { file: file.name, text: decodeText(new Uint8Array(await file.arrayBuffer())) };
   } catch (error) {
-    alert(`${file.name}: ${(error as Error).message}`);
-    return null;
+    throw new Error(`${file.name}: ${(error as Error).message}`);
   }
 }

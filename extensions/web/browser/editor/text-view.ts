@@ -27,6 +27,7 @@ export function createTextView(host: Element, text: string, assistant: Assistant
       Prec.highest(keymap.of([{ key: 'Enter', run: keepTypedText }])),
       autocompletion({ override: [completionSource(assistant)], icons: false }),
       hoverHelp(assistant),
+      EditorView.domEventHandlers({ beforeinput: typeOverLines }),
       yaml(),
       keymap.of([
         { key: 'Tab', run: acceptCompletion },
@@ -42,6 +43,17 @@ export function createTextView(host: Element, text: string, assistant: Assistant
       editorTheme,
     ],
   });
+}
+
+/** Chromium would join the lines with inline styles, which the content security policy forbids. */
+function typeOverLines({ inputType, data }: InputEvent, view: EditorView): boolean {
+  const { state } = view;
+  const { from, to } = state.selection.main;
+  if (inputType !== 'insertText' || data === null || to <= state.doc.lineAt(from).to) return false;
+  const type = () => state.update(state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+  // A bracket or a quote surrounds the selection.
+  if (!state.facet(EditorView.inputHandler).some((handle) => handle(view, from, to, data, type))) view.dispatch(type());
+  return true;
 }
 
 /** Replaces the whole text in one step, which Undo takes back. */

@@ -1,4 +1,4 @@
-/** Validates the scenario after each pause in typing, and keeps the URL up to date. */
+/** Validates the scenario after each pause in typing. */
 import { useEffect, useState } from 'react';
 import type { RunData } from '../../../../player/run-data.ts';
 import { encodeRun } from '../link.ts';
@@ -27,14 +27,9 @@ export function useValidation(assistant: Assistant, run: RunData): Validation | 
   const [validation, setValidation] = useState<Validation | null>(null);
   useEffect(() => {
     let isStale = false;
-    const { hash } = location;
     const timer = setTimeout(async () => {
       const next = await validate(assistant, run);
-      if (isStale) return;
-      setValidation(next);
-      // The text then survives a reload and back navigation. But a URL that the user has entered in
-      // the meantime must stay, because the editor is about to load it.
-      if (location.hash === hash) history.replaceState(null, '', `#${next.fragment}`);
+      if (!isStale) setValidation(next);
     }, DEBOUNCE_MS);
     return () => {
       isStale = true;

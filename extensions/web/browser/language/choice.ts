@@ -42,7 +42,7 @@ export async function chooseLanguage(code: string): Promise<boolean> {
   writeStorage('language', code);
   const url = new URL(location.href);
   // Otherwise a reload would undo the choice.
-  if (url.searchParams.has('lang')) history.replaceState(null, '', withLanguage(url.href));
+  if (url.searchParams.has('lang')) history.replaceState(history.state, '', withLanguage(url.href));
   return true;
 }
 

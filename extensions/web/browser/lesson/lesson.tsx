@@ -1,5 +1,6 @@
 /** A lesson fills the left side: a note and a question, and at the end an exercise. Its rules are in the session. */
-import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import { useUnloadWarning } from '../components/unload.ts';
 import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';
 import { Card } from '../picture/aside.tsx';
@@ -93,9 +94,9 @@ function Caption({ page: { nowUs, scene } }: Pick<LessonProps, 'page'>) {
 function useProgress({ id, work, leaves, next }: LessonView, isOwn: boolean, act: Act): void {
   // Each frame has a new object, so its JSON is compared instead.
   const text = JSON.stringify(work);
-  useEffect(() => {
-    if (isOwn) saveWork(id, JSON.parse(text));
-  }, [id, text, isOwn]);
+  const [isRefused, setRefused] = useState(false);
+  useEffect(() => setRefused(isOwn && !saveWork(id, JSON.parse(text))), [id, text, isOwn]);
+  useUnloadWarning(isRefused && Object.keys(work.answers).length + work.tries.length > 0);
   const adopt = useEffectEvent((work: LessonView['work']) => act({ kind: 'lesson', step: { kind: 'adopt', work } }));
   useEffect(() => (isOwn ? followWork(id, adopt) : undefined), [id, isOwn]);
   const leave = useEffectEvent(() => {

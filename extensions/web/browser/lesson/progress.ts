@@ -20,14 +20,17 @@ export function loadWork(): Readonly<Record<string, Partial<StudentProgress> | u
 /** What this tab has saved last, by lesson id. */
 const saved = new Map<string, StudentProgress>();
 
-export function saveWork(id: string, work: StudentProgress): void {
+/** @returns false if the browser refused it. */
+export function saveWork(id: string, work: StudentProgress): boolean {
   try {
     const kept = loadWork();
     const merged = isProgress(kept[id]) ? mergeProgress(kept[id], saved.get(id) ?? work, work) : work;
     localStorage.setItem(KEY, serializeProgress(kept, id, merged));
     saved.set(id, work);
+    return true;
   } catch {
     // A browser may forbid storage, as in a cross-site iframe. The lesson still works.
+    return false;
   }
 }
 

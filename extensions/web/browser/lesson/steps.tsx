@@ -1,6 +1,9 @@
 /** The row of buttons below a lesson. */
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import { createPortal } from 'react-dom';
 import type { LessonAction } from '../../../../player/lesson/lesson.ts';
+import { Confirm } from '../components/confirm.tsx';
+import { rootElement } from '../components/copy-link.tsx';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { LessonView } from '../worker/lesson-view.ts';
@@ -36,9 +39,7 @@ export function Steps({ lesson, act }: { readonly lesson: LessonView; readonly a
       </span>
       <small>{here === stops ? t('Exercise') : positionText(lesson)}</small>
       {Object.keys(work.answers).length + work.tries.length > 0 && (isOver || stop === 0) && (
-        <button type="button" className="link" onClick={go({ kind: 'again' })}>
-          {t('Start again')}
-        </button>
+        <StartAgainButton onConfirm={go({ kind: 'again' })} />
       )}
       <button
         ref={main}
@@ -50,6 +51,29 @@ export function Steps({ lesson, act }: { readonly lesson: LessonView; readonly a
         {nextActionText(lesson)}
       </button>
     </nav>
+  );
+}
+
+function StartAgainButton({ onConfirm }: { readonly onConfirm: () => void }) {
+  const [asks, setAsks] = useState(false);
+  return (
+    <>
+      <button type="button" className="link" onClick={() => setAsks(true)}>
+        {t('Start again')}
+      </button>
+      {asks &&
+        createPortal(
+          <Confirm
+            title={t('Start this lesson again?')}
+            action={t('Start again')}
+            onConfirm={onConfirm}
+            onClose={() => setAsks(false)}
+          >
+            <p>{t('Your answers and attempts in this lesson will be lost.')}</p>
+          </Confirm>,
+          rootElement(),
+        )}
+    </>
   );
 }
 

@@ -1,6 +1,7 @@
 /** The panel of play mode: the metrics of two runs, the controls, and the challenges. */
 import { useEffect, useId, useState, useSyncExternalStore } from 'react';
 import type { Control } from '../../../../sim/scenario/play.ts';
+import { useUnloadWarning } from '../components/unload.ts';
 import { t } from '../language/t.ts';
 import type { RemoteSession } from '../remote.ts';
 import type { Playable } from '../worker/session.ts';
@@ -14,7 +15,17 @@ export function usePlay(session: RemoteSession, playable: Playable | null): Play
   const [store, setStore] = useState<PlayStore | null>(null);
   if ((store === null) !== (playable === null)) setStore(playable && new PlayStore(session, playable));
   useEffect(() => store?.start(), [store]);
+  useUnloadWarning(usePlayState(store, (state) => state.isUnsaved) === true);
   return store;
+}
+
+const subscribeToNothing = () => () => {};
+
+/** One value of the state; undefined without controls. */
+export function usePlayState<T>(store: PlayStore | null, select: (state: PlayState) => T): T | undefined {
+  return useSyncExternalStore(store?.subscribe ?? subscribeToNothing, () =>
+    store ? select(store.getSnapshot()) : undefined,
+  );
 }
 
 export function PlayPanel({ store }: { readonly store: PlayStore }) {

@@ -30,6 +30,8 @@ export interface PlayState {
   readonly guess: string;
   readonly challenge: Challenge | null;
   readonly solved: readonly Challenge[];
+  /** The user works on a challenge that the URL cannot keep. */
+  readonly isUnsaved: boolean;
 }
 
 export function initialPlayState(play: Play): PlayState {
@@ -45,6 +47,7 @@ export function initialPlayState(play: Play): PlayState {
     guess: '',
     challenge: null,
     solved: [],
+    isUnsaved: false,
   };
 }
 

@@ -13,7 +13,7 @@ import type { PreviewUpdate } from '../worker/preview.ts';
 import type { Playable } from '../worker/session.ts';
 import { WorkerClient } from '../worker-client.ts';
 import { initialPlayState, isSolved, type PlayState, parseGuess } from './state.ts';
-import { writeUrlOverrides } from './url.ts';
+import { readUrlChallenge, writeUrlOverrides } from './url.ts';
 
 /** No run is opened while a control is still moving. */
 const DEBOUNCE_MS = 250;
@@ -43,7 +43,7 @@ export class PlayStore {
     this.session = session;
     this.shown = session.getSnapshot().run;
     this.run = restartRun(this.shown, playable);
-    this.state = { ...initialPlayState(playable.play), challenge: this.submittedChallenge(playable.play) };
+    this.state = { ...initialPlayState(playable.play), challenge: this.findChallenge(playable.play) };
   }
 
   readonly subscribe = (listener: () => void): (() => void) => {
@@ -86,6 +86,7 @@ export class PlayStore {
   choose(challenge: Challenge | null): void {
     this.change({ challenge });
     if (challenge !== null) this.restart(challenge.start);
+    else this.keepInUrl();
   }
 
   /** Resets the controls to the scenario's values, and then applies these overrides. */
@@ -139,7 +140,12 @@ export class PlayStore {
     const injections = this.demonstration;
     const after = [{ kind: 'goTo', timeUs: this.timeUs }, { kind: playing ? 'play' : 'pause' }] as const;
     this.session.open(this.run, injections.length === 0 ? after : [{ kind: 'repeat', injections, after }]);
-    writeUrlOverrides(this.run);
+    this.keepInUrl();
+  }
+
+  private keepInUrl(): void {
+    const { challenge } = this.state;
+    this.change({ isUnsaved: !writeUrlOverrides(this.run, challenge?.title) && challenge !== null });
   }
 
   private finish(result: PreviewResult): void {
@@ -165,7 +171,7 @@ export class PlayStore {
         // The user has opened a file with the same scenario.
         this.run = restartRun(run, playable);
         this.demonstration = [];
-        this.change({ challenge: this.submittedChallenge(this.state.play) });
+        this.change({ challenge: this.findChallenge(this.state.play), isUnsaved: false });
         this.startPreview();
       }
     }
@@ -175,9 +181,11 @@ export class PlayStore {
     this.startPreview();
   }
 
-  private submittedChallenge({ challenges }: Play): Challenge | null {
-    const { submission } = this.session.getSnapshot();
-    return challenges.find(({ title }) => title === submission?.challenge) ?? null;
+  /** The challenge of the run that was opened. */
+  private findChallenge({ challenges }: Play): Challenge | null {
+    const { run, submission } = this.session.getSnapshot();
+    const chosen = submission?.challenge ?? readUrlChallenge(run);
+    return challenges.find(({ title }) => title === chosen) ?? null;
   }
 
   private change(changes: Partial<PlayState>): void {

@@ -1,5 +1,6 @@
 /**
- * Keeps the controls' values in the URL, as `?set=config.replicas=3`, for reloads and copied links.
+ * Keeps the controls' values and the chosen challenge in the URL, for reloads and copied links:
+ * `?set=config.replicas=3&challenge=Survive+churn`.
  */
 import type { RunData } from '../../../../player/run-data.ts';
 
@@ -19,10 +20,21 @@ export function applyUrlOverrides(run: RunData): RunData {
   };
 }
 
-export function writeUrlOverrides({ scenario, overrides }: RunData): void {
-  if (pageRun === null || pageRun.recording !== null || pageRun.scenario.text !== scenario.text) return;
+/** Whether the URL opens this run's scenario. It has no place for the controls of a recording, or of a dropped file. */
+const isPageRun = ({ scenario }: RunData) => pageRun?.recording === null && pageRun.scenario.text === scenario.text;
+
+/** The title of the challenge that the URL names for this run, or null. */
+export function readUrlChallenge(run: RunData): string | null {
+  return isPageRun(run) && run.recording === null ? new URLSearchParams(location.search).get('challenge') : null;
+}
+
+/** @param challenge its title. @returns false if the URL cannot keep them. */
+export function writeUrlOverrides(run: RunData, challenge?: string): boolean {
+  if (!isPageRun(run)) return false;
   const url = new URL(location.href);
-  url.searchParams.delete('set');
-  for (const edit of overrides) url.searchParams.append('set', edit);
+  for (const name of ['set', 'challenge']) url.searchParams.delete(name);
+  for (const edit of run.overrides) url.searchParams.append('set', edit);
+  if (challenge !== undefined) url.searchParams.set('challenge', challenge);
   history.replaceState(null, '', url);
+  return true;
 }

@@ -2,6 +2,7 @@
 
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
+import { DropTarget } from '../components/dropped-run.tsx';
 import { Logo } from '../components/icon.tsx';
 import { ArrowMarkers } from '../components/stage.tsx';
 import { followTheme, ThemeButton } from '../components/theme.tsx';
@@ -38,6 +39,7 @@ function Site({ contents }: { readonly contents: Contents | Gallery }) {
         </p>
         {language() !== ENGLISH && <TranslationNote />}
       </footer>
+      <DropTarget />
       {/* For the arrows of all pictures. */}
       <svg className="unseen" aria-hidden="true">
         <ArrowMarkers />

@@ -106,7 +106,7 @@ function Exports({ exercise: { name }, solved: { run, fields }, disabled }: Expo
   const edit = async () => location.assign(`${siteUrl('edit.html')}#${await encodeRun(run)}`);
   return (
     <div className="exports">
-      <CopyLinkButton shared={async () => ({ url, run, name })} disabled={disabled}>
+      <CopyLinkButton shared={async () => ({ url, readRun: () => run, name })} disabled={disabled}>
         {t('Copy link')}
       </CopyLinkButton>
       <button type="button" disabled={disabled} onClick={() => saveSvg('#picture', `${name}.svg`)}>

@@ -9,11 +9,30 @@ import type { SubmissionDetails } from '../../../../sim/recording/recording.ts';
 import { recordingText } from '../../../../sim/recording/write.ts';
 import { requireSession, type WorkerState } from './state.ts';
 
-/** @param sheet makes it a submission. @returns what differs from the run that was opened. */
-export function captureRun(
-  { sheet }: { readonly sheet?: SubmissionDetails | undefined },
-  state: WorkerState,
-): Partial<RunData> {
+interface CaptureRequest {
+  /** Makes it a submission. */
+  readonly sheet?: SubmissionDetails | undefined;
+}
+
+/** The same as `captureRun` for a file, which saves the user's work. A lecture in a file opens at its start. */
+export function captureFile({ sheet }: CaptureRequest, state: WorkerState): Partial<RunData> {
+  const { session, recordings } = requireSession(state);
+  const { view, lesson } = session.getSnapshot();
+  const hasBookmarks = view.timelines.some(({ bookmarks }) => bookmarks.length > 0);
+  if (sheet === undefined && lesson === null && (recordings.lecture !== null || hasBookmarks)) {
+    const recording = recordingText(recordings.lectureSoFar());
+    state.savedWork?.update('all branches');
+    return { event: null, fingerprint: null, recording };
+  }
+  const run = captureRun({ sheet }, state);
+  if (sheet !== undefined) state.savedWork?.update('submission');
+  // The file of a lesson has nothing of the student's.
+  else if (lesson === null) state.savedWork?.update('this branch');
+  return run;
+}
+
+/** @returns what differs from the run that was opened. */
+export function captureRun({ sheet }: CaptureRequest, state: WorkerState): Partial<RunData> {
   const { session, recordings } = requireSession(state);
   const { timeline, simulation } = session.player;
   const { view, lesson } = session.getSnapshot();

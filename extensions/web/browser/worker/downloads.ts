@@ -16,8 +16,7 @@ export function exportRecording(_: object, state: WorkerState): TextFile {
   const { view } = session.getSnapshot();
   const text = recordingText(recordings.lectureSoFar());
   if (recordings.omitted.length > 0) session.warn({ why: describeOmitted(recordings.omitted) });
-  session.savedEdits.update();
-  session.driver.redraw();
+  state.savedWork?.update(recordings.keepsBranches ? 'all branches' : 'this branch');
   return { name: `${fileName(view)}.recording`, text };
 }
 

@@ -7,7 +7,7 @@
  * updates and results must be serializable by `postMessage`.
  */
 import { loadLessonDraft, pauseAndLocate, validateDraftStop, visitStop, writeLesson } from './author.ts';
-import { captureRun } from './capture.ts';
+import { captureFile, captureRun } from './capture.ts';
 import { exportAnswers, exportRecording } from './downloads.ts';
 import { complete, diagnose, exportScenario, hover, listTraits } from './editor/service.ts';
 import { judgeEdit } from './editor/verdict.ts';
@@ -28,6 +28,7 @@ const HANDLERS = {
   exportRecording,
   exportAnswers,
   captureRun,
+  captureFile,
   // Writing a lesson about that run
   pauseAndLocate,
   loadLessonDraft,

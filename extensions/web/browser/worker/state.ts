@@ -4,6 +4,7 @@ import type { Session } from '../../../../player/session.ts';
 import type { System } from '../../../../sim/index.ts';
 import type { GradeFile } from '../../../grading/homework/grade-file.ts';
 import type { Schema } from './editor/schema.ts';
+import type { SavedWork } from './saved-work.ts';
 
 export type Systems = ReadonlyMap<string, System>;
 
@@ -12,6 +13,8 @@ export interface WorkerState {
   readonly clock: Clock;
   /** Null until an `open` request has succeeded. A worker opens at most one run. */
   session: Session | null;
+  /** Null without a session. */
+  savedWork: SavedWork | null;
   /** Selects the events of the log and of the diagram. */
   filter: string;
   /** Whether the stage is large enough for a close-up. */
@@ -29,6 +32,7 @@ export function createWorkerState(systems: Systems, clock: Clock): WorkerState {
     systems,
     clock,
     session: null,
+    savedWork: null,
     filter: '',
     hasRoomForPanes: false,
     previews: 0,

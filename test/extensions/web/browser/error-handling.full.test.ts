@@ -37,11 +37,12 @@ describe.skipIf(executablePath === undefined)('the page', () => {
     await until('page.branches.length === 2');
     await choose('other.YML', RING.replace('small', 'second'));
     await reads('Open other.YML?');
-    const [download] = await Promise.all([harness.page.waitForEvent('download'), click('Save a recording first')]);
-    expect(download.suggestedFilename()).toMatch(/^ring-\d+\.recording$/);
     await click('Stay here');
     await harness.page.locator('dialog').waitFor({ state: 'detached' });
     await choose('other.YML', RING.replace('small', 'second'));
+    await reads('Open other.YML?');
+    const [download] = await Promise.all([harness.page.waitForEvent('download'), click('Save a recording first')]);
+    expect(download.suggestedFilename()).toMatch(/^ring-\d+\.recording$/);
     await click('Open it');
     await soon(async () => expect(await harness.page.title()).toBe('A second ring · Peerscope'));
     expect(await harness.page.locator('dialog').count()).toBe(0);

@@ -5,7 +5,16 @@ import { afterAll, expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
 import { executablePath } from '../../../../scripts/browser.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { closeTabs, newTab, open, sharedBrowser, soon, written } from '../../support/browser.ts';
+import {
+  asksToStay,
+  closeTabs,
+  newTab,
+  open,
+  refuseToLeave,
+  sharedBrowser,
+  soon,
+  written,
+} from '../../support/browser.ts';
 import { sim } from '../../support/shell.ts';
 
 const folder = temporaryFolder();
@@ -33,6 +42,7 @@ test.skipIf(executablePath === undefined)(
     await open(tab, await written('demo/superpeer', folder), '#0:11.0');
 
     await crash('ida');
+    await refuseToLeave(page, 'location.reload()');
     await click(/^Back to the run/);
     await crash('south');
     await predict('South is down.', 'Who notices first?');
@@ -57,7 +67,6 @@ test.skipIf(executablePath === undefined)(
     ]);
 
     await page.locator('#open').setInputFiles(file);
-    await click(/^Open it/);
     await page.getByText('A recorded lecture').waitFor();
     await page.getByTitle(/Predict/).click();
     for (const focused of [page.getByRole('slider'), page.getByLabel('Speed')]) {
@@ -89,7 +98,6 @@ test.skipIf(executablePath === undefined)('a moved control offers to save the bo
 test.skipIf(executablePath === undefined)('no note is lost unseen, by a reload or a deletion', async () => {
   const tab = await newTab(await sharedBrowser());
   const { page } = tab;
-  const asksToStay = () => page.evaluate<boolean>("!dispatchEvent(new Event('beforeunload', { cancelable: true }))");
   const write = async (question: string, isSecond = false) => {
     await page.keyboard.press('b');
     if (isSecond) await page.getByRole('button', { name: 'Add another bookmark' }).click();
@@ -97,31 +105,77 @@ test.skipIf(executablePath === undefined)('no note is lost unseen, by a reload o
     await page.getByLabel('Question').fill(question);
   };
   await open(tab, await written('demo/superpeer', folder), '#0:11.0');
-  expect(await asksToStay()).toBe(false);
+  expect(await asksToStay(page)).toBe(false);
   await write('Who notices?');
-  expect(await asksToStay()).toBe(true);
+  expect(await asksToStay(page)).toBe(true);
   await page.keyboard.press('Enter');
   await page.getByTitle('Predict').waitFor();
-  expect(await asksToStay()).toBe(true);
+  expect(await asksToStay(page)).toBe(true);
   await write('Where does ida go?', true);
   await page.keyboard.press('Enter');
 
   await page.getByRole('banner').getByText('File', { exact: true }).click();
   await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /^Recording/ }).click()]);
-  await soon(async () => expect(await asksToStay()).toBe(false));
+  await soon(async () => expect(await asksToStay(page)).toBe(false));
+
+  const button = (name: string) => page.getByRole('dialog').getByRole('button', { name, exact: true });
+  const listed = page.getByRole('dialog').getByText(/^Already here/);
+  const remove = () => listed.filter({ hasText: 'Who notices?' }).getByRole('button', { name: 'Delete' }).click();
+  await page.keyboard.press('b');
+  await page.getByLabel('Title').waitFor();
+  for (const key of ['Tab', 'Tab', 'Tab']) await page.keyboard.press(key);
+  expect(await page.locator(':focus').textContent()).toBe('Done');
+  await remove();
+  await button('Cancel').click();
+  expect(await asksToStay(page)).toBe(false);
 
   await page.keyboard.press('b');
-  const listed = page.getByRole('dialog').getByText(/^Already here/);
-  await listed.filter({ hasText: 'Who notices?' }).getByRole('button', { name: 'Delete' }).click();
-  await soon(async () => expect(await listed.allInnerTexts()).toEqual([expect.stringContaining('Where does ida go?')]));
-  expect(await asksToStay()).toBe(true);
-
+  await remove();
   expect(await page.getByLabel('Question').inputValue()).toBe('Where does ida go?');
   await page.getByLabel('Title').fill('Vote');
   await page.keyboard.press('Enter');
   await page.getByTitle('Vote').waitFor();
-  expect(await page.getByTitle('Predict').count()).toBe(0);
+  await soon(async () => expect(await page.getByTitle('Predict').count()).toBe(0));
+  expect(await asksToStay(page)).toBe(true);
 });
+
+test.skipIf(executablePath === undefined)(
+  'a corrected lecture is saved as an HTML file, which opens at its start',
+  async () => {
+    const moments = [{ bookmark: 'Look', at: '0.5s', note: 'A tpyo.' }];
+    const draft = join(folder, 'ring.recording');
+    const scenario = JSON.stringify('system: chord\nnodes: 3\nduration: 1s');
+    writeFileSync(
+      draft,
+      `peerscope-recording: 1\nlecture: {}\nmoments: ${JSON.stringify(moments)}\nscenario: ${scenario}\n`,
+    );
+    const tab = await newTab(await sharedBrowser());
+    const { page } = tab;
+    await open(tab, await written(draft, folder));
+    await page.getByTitle(/Look/).click();
+    await page.locator('.lecture-note', { hasText: 'A tpyo.' }).waitFor();
+    await page.keyboard.press('b');
+    await page.getByLabel('Note').fill('No typo.');
+    await page.getByLabel('Title').press('Enter');
+    await page.locator('.lecture-note', { hasText: 'No typo.' }).waitFor();
+    expect(await asksToStay(page)).toBe(true);
+
+    await page.getByRole('banner').getByText('File', { exact: true }).click();
+    const save = page.getByRole('button', { name: 'Save as an HTML file' });
+    const [download] = await Promise.all([page.waitForEvent('download'), save.click()]);
+    await page.getByText('Saved as ring.html.').waitFor();
+    await soon(async () => expect(await asksToStay(page)).toBe(false));
+
+    await download.saveAs(join(folder, 'corrected.html'));
+    await open(tab, join(folder, 'corrected.html'));
+    await page.getByText('A recorded lecture').waitFor();
+    await page.keyboard.press('Space');
+    await page.locator('.lecture-note', { hasText: 'No typo.' }).waitFor();
+    await page.keyboard.press('Home');
+    await page.getByText('A recorded lecture').waitFor();
+    expect(tab.problems).toEqual([]);
+  },
+);
 
 test.skipIf(executablePath === undefined)(
   'a note keeps its columns and indentation, and the headline is whole',

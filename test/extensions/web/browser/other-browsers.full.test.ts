@@ -1,6 +1,7 @@
-/** One journey in each browser engine besides Chromium's: a tour, a link to it, and a lesson. */
-import { mkdtempSync } from 'node:fs';
+/** One journey in each browser engine besides Chromium's: a tour, a link to it, its HTML file, and a lesson. */
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
 import { serve } from '../../../../extensions/web/cli/serve.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
@@ -49,6 +50,20 @@ test.for([
   await browser.click('summary', 'Share');
   await browser.click('button', 'Copy link');
   expect(await browser.waitFor('document.body.dataset.result')).toBe('Copied');
+
+  // WebDriver has no access to downloads, so the test takes the bytes that the page gives the browser.
+  await browser.evaluate(`void (URL.createObjectURL = ((create) => (file) => {
+    file.text().then((text) => document.body.append(Object.assign(document.createElement('template'), { id: 'saved', textContent: text })));
+    return create(file);
+  })(URL.createObjectURL))`);
+  await browser.click('summary', 'File');
+  await browser.click('button', 'Save as an HTML file');
+  const file = join(folder, `${name}.html`);
+  writeFileSync(file, await browser.waitFor(`$('#saved')?.textContent`));
+  await browser.send('Navigate', { url: pathToFileURL(file).href });
+  await browser.waitFor(
+    `$('.page')?.dataset.fingerprint === '${pinned['scenarios/originals/chord.yaml'].fingerprint}'`,
+  );
 
   await open('lessons/01-a-key-finds-its-peer.html');
   await browser.waitFor(`!!$('#picture')`);

@@ -1,6 +1,7 @@
 /** The page with its real workers: other runs, the outline, keys, and the draft of an author. */
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../../scripts/browser.ts';
+import { asksToStay, soon } from '../../support/browser.ts';
 import { Harness } from './harness.ts';
 import { RING, RUN, ring, stateOf } from './states.ts';
 
@@ -151,7 +152,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     await look('back at the last stop', '.stops, .timeline .now > strong, header .back');
     await click('Discard');
     harness.note('discard', await harness.outline('dialog'));
-    await click('Stay here');
+    await click('Cancel');
     await harness.page.locator('dialog').waitFor({ state: 'detached' });
     await click('Discard');
     await harness.page.locator('dialog .main').click();
@@ -166,6 +167,7 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     await harness.run("{ Storage.prototype.setItem = () => { throw new Error('full') } }");
     await harness.page.locator('.menu button', { hasText: 'Add a step here' }).dispatchEvent('click');
     await harness.page.getByText('This browser does not keep the draft.').waitFor();
+    await soon(async () => expect(await asksToStay(harness.page)).toBe(true));
     await button('Delete').dispatchEvent('click');
     expect(await button('Try the lesson').isDisabled()).toBe(true);
     expect(await button('Save …').isDisabled()).toBe(true);

@@ -1,10 +1,13 @@
 /** One store for the whole UI: it outlives the runs that it opens. */
 import { createContext, type ReactNode, use, useEffect, useState, useSyncExternalStore } from 'react';
+import { useUnloadWarning } from '../../components/unload.ts';
 import type { RemoteSession } from '../../remote.ts';
 import type { AuthorState } from './state.ts';
 import { AuthorStore } from './store.ts';
 
 const Context = createContext<AuthorStore | null>(null);
+
+const isUnstored = ({ draft, isStored }: AuthorState) => draft !== null && !isStored;
 
 export function AuthorProvider({
   session,
@@ -15,6 +18,7 @@ export function AuthorProvider({
 }) {
   const [store] = useState(() => new AuthorStore(session));
   useEffect(() => store.start(), [store]);
+  useUnloadWarning(useSyncExternalStore(store.subscribe, () => isUnstored(store.getSnapshot())));
   return <Context value={store}>{children}</Context>;
 }
 

@@ -1,7 +1,7 @@
 /** The author's panel beside the picture: the list of stops, or the form of one. */
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import { canSwapWithPrevious, type Draft, type DraftStop, swapWithPrevious } from '../../../authoring/draft.ts';
-import { Dialog } from '../../components/dialog.tsx';
+import { Confirm } from '../../components/confirm.tsx';
 import { formatClock } from '../../format.ts';
 import { t } from '../../language/t.ts';
 import type { PageState } from '../../worker/page-state.ts';
@@ -120,7 +120,7 @@ function ActionNotice() {
   if (notice.kind === 'deleted') {
     return (
       <p role="status">
-        {t('The step is deleted.')}{' '}
+        {notice.what === 'step' ? t('The step is deleted.') : t('The choice is removed.')}{' '}
         <button type="button" className="link" onClick={() => author.edit(notice.before)}>
           {t('Undo')}
         </button>
@@ -148,18 +148,14 @@ function DiscardButton() {
         {t('Discard')}
       </button>
       {asks && (
-        <Dialog
+        <Confirm
           title={t('Discard this draft?')}
-          close={t('Stay here')}
+          action={t('Discard')}
+          onConfirm={() => author.close(null)}
           onClose={() => setAsks(false)}
-          choices={
-            <button type="button" className="main" onClick={() => author.close(null)}>
-              {t('Discard')}
-            </button>
-          }
         >
           <p>{t('The browser forgets it. Files and links that you have saved stay as they are.')}</p>
-        </Dialog>
+        </Confirm>
       )}
     </>
   );

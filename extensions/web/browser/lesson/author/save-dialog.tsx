@@ -16,15 +16,10 @@ interface SaveDialogProps {
 export function SaveDialog({ run, title, onClose }: SaveDialogProps) {
   const [result, setResult] = useState('');
   const name = (title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? ['lesson']).join('-').slice(0, 60);
-  const saved = (file: string) => setResult(t('Saved as {file}.', { file }));
-  const savePage = () =>
-    saveHtmlFile(run, name).then(
-      () => saved(`${name}.html`),
-      () => setResult(t('Not saved: the server does not respond.')),
-    );
+  const savePage = () => saveHtmlFile(() => run, name).then(setResult);
   const saveFile = () => {
     download(`${name}.recording`, new Blob([run.recording ?? ''], { type: 'application/octet-stream' }));
-    saved(`${name}.recording`);
+    setResult(t('Saved as {file}.', { file: `${name}.recording` }));
   };
   return (
     <Dialog title={t('Save the lesson')} onClose={onClose}>

@@ -25,7 +25,7 @@ export interface AuthorState {
 export type AuthorNotice =
   /** The current position is on another branch than this stop. */
   | { readonly kind: 'other run'; readonly stop: DraftStop }
-  | { readonly kind: 'deleted'; readonly before: Draft }
+  | { readonly kind: 'deleted'; readonly what: 'step' | 'choice'; readonly before: Draft }
   | { readonly kind: 'failed'; readonly text: string };
 
 export const CLOSED: AuthorState = {

@@ -19,9 +19,7 @@ export function loadDraft(key: string): Draft | null {
 
 /** @returns false if the browser refused it. */
 export function saveDraft(key: string, draft: Draft | null): boolean {
-  const text = JSON.stringify(draft);
-  writeStorage(key, text);
-  return readStorage(key) === text;
+  return writeStorage(key, JSON.stringify(draft));
 }
 
 /** The id of the stop that was open, 0 for the list, or null if the panel was closed. */

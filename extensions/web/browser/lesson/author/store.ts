@@ -111,6 +111,8 @@ export class AuthorStore {
   /** Validates again while a stop shows errors, so that they disappear as the author fixes them. */
   readonly editStop = (draft: Draft, stop: DraftStop) => {
     this.edit(withStop(draft, stop));
+    if (draft.stops.some(({ id, choices }) => id === stop.id && choices.length > stop.choices.length))
+      this.change({ notice: { kind: 'deleted', what: 'choice', before: draft } });
     if (this.state.errors.some((error) => error.stop === stop.id)) this.check(stop).catch(() => {});
   };
 
@@ -128,7 +130,12 @@ export class AuthorStore {
 
   readonly remove = (before: Draft, id: number) => {
     const errors = this.state.errors.filter(({ stop }) => stop !== id);
-    this.change({ draft: withoutStop(before, id), open: null, errors, notice: { kind: 'deleted', before } });
+    this.change({
+      draft: withoutStop(before, id),
+      open: null,
+      errors,
+      notice: { kind: 'deleted', what: 'step', before },
+    });
   };
 
   readonly tryOut = (draft: Draft) =>

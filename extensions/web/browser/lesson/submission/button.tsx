@@ -2,17 +2,16 @@
  * The submit button, shown when there is work to submit: at the end of a lesson, and in a challenge.
  * If the open run is a submission, the button has the student's name and shows it.
  */
-import { useState, useSyncExternalStore } from 'react';
+import { useState } from 'react';
 import { createPortal } from 'react-dom';
 import { rootElement } from '../../components/copy-link.tsx';
 import { t } from '../../language/t.ts';
+import { usePlayState } from '../../play/panel.tsx';
 import { SubmissionForm, type SubmissionFormProps } from './form.tsx';
 import { SubmissionViewer } from './viewer.tsx';
 
 /** For the file menu, which offers it also while the button is hidden. */
 export const openSubmissionDialog = () => document.querySelector<HTMLElement>('#hand-in')?.click();
-
-const subscribeToNothing = () => () => {};
 
 export function SubmitButton({ page, session, play }: Omit<SubmissionFormProps, 'onClose'>) {
   const { submission } = session.getSnapshot();
@@ -23,7 +22,7 @@ export function SubmitButton({ page, session, play }: Omit<SubmissionFormProps, 
     setKnown(submission);
     show(submission === null ? null : 'sheet');
   }
-  const challenge = useSyncExternalStore(play?.subscribe ?? subscribeToNothing, () => play?.getSnapshot().challenge);
+  const challenge = usePlayState(play, (state) => state.challenge);
   const applies = submission !== null || page.lesson?.isOver === true || challenge != null;
   const close = () => show(null);
   return (

@@ -1,15 +1,19 @@
-/** Asks for a name and notes, and saves the submission as a file or a link. */
+/**
+ * Asks for a name and notes, and saves the submission as a file or a link. Both are private, and the
+ * next student may use the same browser, so nothing keeps them when the form closes.
+ */
 import { useState } from 'react';
 import { MAX_NAME_LENGTH, MAX_NOTES_LENGTH } from '../../../../../sim/recording/recording.ts';
+import { Confirm } from '../../components/confirm.tsx';
 import { CopyLinkButton, share } from '../../components/copy-link.tsx';
 import { Dialog } from '../../components/dialog.tsx';
+import { useUnloadWarning } from '../../components/unload.ts';
 import { download } from '../../download.ts';
 import { site } from '../../hosting.ts';
 import { saveHtmlFile } from '../../html-file.ts';
 import { t } from '../../language/t.ts';
 import type { PlayStore } from '../../play/store.ts';
 import type { RemoteSession } from '../../remote.ts';
-import { readStorage, writeStorage } from '../../storage.ts';
 import type { PageState } from '../../worker/page-state.ts';
 import { scoreText } from '../question.tsx';
 
@@ -22,63 +26,87 @@ export interface SubmissionFormProps {
 
 export function SubmissionForm({ page, session, play, onClose }: SubmissionFormProps) {
   const { submission } = session.getSnapshot();
-  const [name, setName] = useStoredText('name', submission?.name);
-  const [notes, setNotes] = useStoredText(`notes.${page.about.title}`, submission?.notes);
+  const [name, setName] = useState(submission?.name ?? '');
+  const [notes, setNotes] = useState(submission?.notes ?? '');
+  const [savedNotes, setSavedNotes] = useState(notes);
+  const isUnsaved = notes.trim() !== '' && notes !== savedNotes;
+  useUnloadWarning(isUnsaved);
+  const [asks, setAsks] = useState(false);
   const [result, setResult] = useState('');
   const controls = play?.getSnapshot();
   const challenge = controls?.challenge?.title;
   // After a control has moved, its run may not be open yet.
   const isReady = name.trim() !== '' && (controls?.isAhead !== true || controls.error !== null);
   const file = toFileName(`${name} ${page.about.title}`);
-  const run = () => session.capture({ name: name.trim(), notes: notes.trim(), challenge });
-  const link = async () => share(await run(), file);
-  const savePage = async () =>
-    saveHtmlFile(await run(), file).then(
-      () => setResult(t('Saved as {file}.', { file: `${file}.html` })),
-      () => setResult(t('Not saved: the server does not respond.')),
-    );
+  const sheet = { name: name.trim(), notes: notes.trim(), challenge };
+  const readRun = () => {
+    setSavedNotes(notes);
+    return session.captureFile(sheet);
+  };
+  const link = async () => {
+    setSavedNotes(notes);
+    return { ...(await share(await session.capture(sheet), file)), readRun };
+  };
+  const savePage = () => saveHtmlFile(readRun, file).then(setResult);
   const saveRecording = async () => {
-    download(`${file}.recording`, new Blob([(await run()).recording ?? ''], { type: 'text/plain' }));
+    download(`${file}.recording`, new Blob([(await readRun()).recording ?? ''], { type: 'text/plain' }));
     setResult(t('Saved as {file}.', { file: `${file}.recording` }));
   };
   return (
-    <Dialog
-      title={t('Submit')}
-      onClose={onClose}
-      choices={
-        <>
-          <button type="button" className="main" disabled={!isReady} onClick={savePage}>
-            {t('Save as an HTML file')}
-          </button>
-          <button type="button" disabled={!isReady} onClick={saveRecording}>
-            {t('Save as a recording')}
-          </button>
-          {site !== undefined && (
-            <CopyLinkButton shared={link} disabled={!isReady}>
-              {t('Copy link')}
-            </CopyLinkButton>
-          )}
-        </>
-      }
-    >
-      <div className="sheet">
-        <label>
-          {t('Your name')}
-          <input value={name} maxLength={MAX_NAME_LENGTH} onChange={({ target }) => setName(target.value)} />
-        </label>
-        <label>
-          {t('Notes for your teacher')}
-          <textarea
-            rows={4}
-            value={notes}
-            maxLength={MAX_NOTES_LENGTH}
-            onChange={({ target }) => setNotes(target.value)}
-          />
-        </label>
-        <Contents page={page} hasControls={play !== null} challenge={challenge} />
-        <p role="status">{result || t('Nothing is sent. Give the file or the link to your teacher.')}</p>
-      </div>
-    </Dialog>
+    <>
+      <Dialog
+        title={t('Submit')}
+        onClose={() => (isUnsaved ? setAsks(true) : onClose())}
+        choices={
+          <>
+            <button type="button" className="main" disabled={!isReady} onClick={savePage}>
+              {t('Save as an HTML file')}
+            </button>
+            <button type="button" disabled={!isReady} onClick={saveRecording}>
+              {t('Save as a recording')}
+            </button>
+            {site !== undefined && (
+              <CopyLinkButton shared={link} disabled={!isReady}>
+                {t('Copy link')}
+              </CopyLinkButton>
+            )}
+          </>
+        }
+      >
+        <div className="sheet">
+          <label>
+            {t('Your name')}
+            <input
+              autoComplete="off"
+              value={name}
+              maxLength={MAX_NAME_LENGTH}
+              onChange={({ target }) => setName(target.value)}
+            />
+          </label>
+          <label>
+            {t('Notes for your teacher')}
+            <textarea
+              rows={4}
+              value={notes}
+              maxLength={MAX_NOTES_LENGTH}
+              onChange={({ target }) => setNotes(target.value)}
+            />
+          </label>
+          <Contents page={page} hasControls={play !== null} challenge={challenge} />
+          <p role="status">{result || t('Nothing is sent. Give the file or the link to your teacher.')}</p>
+        </div>
+      </Dialog>
+      {asks && (
+        <Confirm
+          title={t('Discard your notes?')}
+          action={t('Discard')}
+          onConfirm={onClose}
+          onClose={() => setAsks(false)}
+        >
+          <p>{t('They are in no submission yet, and this browser does not keep them.')}</p>
+        </Confirm>
+      )}
+    </>
   );
 }
 
@@ -95,24 +123,11 @@ function Contents({ page: { lesson, branches }, hasControls, challenge }: Conten
       {lesson !== null && <li>{t('Questions answered: {n}', { n: Object.keys(lesson.work.answers).length })}</li>}
       {lesson !== null && lesson.score.all > 0 && <li>{scoreText(lesson.score)}</li>}
       {lesson?.hasExercise && <li>{t('Attempts at the exercise: {n}', { n: lesson.work.tries.length })}</li>}
-      {challenge !== undefined && <li>{t('Challenge: {title}', { title: challenge })}</li>}
+      {challenge !== undefined && <li>{t('Challenge: {title}', { title: t(challenge) })}</li>}
       {hasControls && <li>{t('The values of the controls')}</li>}
       <li>{isChanged ? t('The run on the screen, with your changes') : t('The run on the screen')}</li>
     </ul>
   );
-}
-
-/**
- * A text field's value in local storage. One from a submission may be another student's, so it is
- * not stored.
- */
-function useStoredText(key: string, submitted: string | undefined) {
-  const [text, setText] = useState(submitted ?? readStorage(key) ?? '');
-  const change = (next: string) => {
-    setText(next);
-    if (submitted === undefined) writeStorage(key, next);
-  };
-  return [text, change] as const;
 }
 
 const toFileName = (text: string) => (text.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['submission']).join('-');

@@ -2,7 +2,7 @@
 import type { AnswerGrade } from '../../../../grading/grade-answers.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { formatClock } from '../../format.ts';
-import { t, tChoice } from '../../language/t.ts';
+import { t, tChoice, tRun } from '../../language/t.ts';
 import type { RemoteSession } from '../../remote.ts';
 import type { SubmissionView } from '../../worker/submission.ts';
 import { scoreText } from '../question.tsx';
@@ -55,10 +55,12 @@ export function SubmissionViewer({ submission, session, onAgain, onClose }: Subm
         )}
         {answers.length > 0 && <p>{scoreText(score)}</p>}
         {tries > 0 && <p>{t('Attempts at the exercise: {n}', { n: tries })}</p>}
-        {challenge !== null && <p>{t('Challenge: {title}', { title: challenge })}</p>}
+        {challenge !== null && <p>{t('Challenge: {title}', { title: t(challenge) })}</p>}
         {changes.length > 0 && (
           <p>
-            {t('Changes: {list}', { list: changes.map(({ label, us }) => `${label} (${formatClock(us)})`).join(', ') })}
+            {t('Changes: {list}', {
+              list: changes.map(({ label, us }) => `${tRun(label)} (${formatClock(us)})`).join(', '),
+            })}
           </p>
         )}
         <p className="hint">{t('Your own answers stay as they are.')}</p>

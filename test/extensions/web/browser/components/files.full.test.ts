@@ -9,6 +9,7 @@ import { executablePath } from '../../../../../scripts/browser.ts';
 import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
 import {
   closeTabs,
+  drop,
   eventOf,
   fingerprintOf,
   newTab,
@@ -110,14 +111,18 @@ describe.skipIf(executablePath === undefined)('a page', () => {
     renameSync(download, file);
     expect(await sim(['replay', file, '--no-tui'], { systems })).toMatchObject({ code: 0 });
 
-    // The change would be lost, so the page asks first.
+    // A later change would be lost, so the page asks first.
+    await page.locator('.peer:has(.dot.up) .hit').last().click({ force: true });
+    await page.getByRole('button', { name: /^crash / }).click();
+    await soon(async () => expect(await fingerprintOf(page)).not.toBe(fingerprint));
+    const later = await fingerprintOf(page);
     await drop(page, file);
     await expectPinned(page, 'dialog', 'open-changed');
     await page.getByRole('button', { name: 'Stay here' }).click();
-    expect(await fingerprintOf(page)).toBe(fingerprint);
+    expect(await fingerprintOf(page)).toBe(later);
     await drop(page, file);
     await page.getByRole('button', { name: 'Open it' }).click();
-    await soon(async () => expect(await fingerprintOf(page)).not.toBe(fingerprint));
+    await soon(async () => expect(await fingerprintOf(page)).not.toBe(later));
     await page.getByLabel('Speed').selectOption('full speed');
     // The recording also has the branch of the test before, and pauses after that part.
     const play = page.getByRole('button', { name: 'Play', exact: true });
@@ -210,14 +215,4 @@ function looksOf(page: Page): Promise<unknown> {
     });
     return { width, height, looks };
   })()`);
-}
-
-/** Drops a file on the page, as from a folder of the desktop. */
-async function drop(page: Page, file: string, event = 'drop'): Promise<void> {
-  const given = JSON.stringify([readFileSync(file, 'latin1'), basename(file)]);
-  await page.evaluate(`(([content, name]) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([Uint8Array.from(content, (each) => each.charCodeAt(0))], name));
-    document.body.dispatchEvent(new DragEvent('${event}', { dataTransfer, bubbles: true }));
-  })(${given})`);
 }

@@ -10,7 +10,17 @@ import { serve } from '../../../../../extensions/web/cli/serve.ts';
 import { executablePath } from '../../../../../scripts/browser.ts';
 import { loadText, runText } from '../../../../support/load-text.ts';
 import { eachNth, isFull } from '../../../../support/long.ts';
-import { closeTabs, LOCAL, newTab, sharedBrowser, site, soon } from '../../../support/browser.ts';
+import {
+  asksToStay,
+  closeTabs,
+  drop,
+  LOCAL,
+  newTab,
+  refuseToLeave,
+  sharedBrowser,
+  site,
+  soon,
+} from '../../../support/browser.ts';
 import { expectPinned } from '../pinned.ts';
 
 let browser: Browser;
@@ -73,6 +83,7 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
   it('begins with a small scenario and its run', async () => {
     await page.frameLocator('iframe').locator('#picture').waitFor();
     await expectPinned(page, '.editor .result, .editor .tabs', 'editor');
+    expect(await asksToStay(page)).toBe(false);
   });
 
   it('has keys in the accent colour, comments in grey, and letters of one width', async () => {
@@ -165,6 +176,13 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     await soon(async () => expect(await peers.count()).toBe(5));
   });
 
+  it('asks before a reload or Back drops the text, also right after a key', async () => {
+    await goToEndOfLine(1);
+    await page.keyboard.type(' More.');
+    for (const how of ['location.reload()', 'history.back()'] as const) await refuseToLeave(page, how);
+    expect(await textOfLine(1)).toContain(' More.');
+  });
+
   it('keeps text and seed in its address', async () => {
     await page.getByLabel('Seed').fill('7');
     await soon(async () => expect((await decodeRun(page.url().split('#')[1])).seed).toBe('7'));
@@ -173,10 +191,21 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     expect(await page.getByLabel('Seed').inputValue()).toBe('7');
   });
 
+  it('knows after the reload that the text is not saved', async () => {
+    await page.getByText('New', { exact: true }).click();
+    await page.getByRole('button', { name: 'gossip.yaml' }).click();
+    await page.getByRole('dialog', { name: 'Replace your text with gossip.yaml?' }).waitFor();
+    await page.keyboard.press('Enter');
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    expect(await textOfLine(3)).toBe('nodes: 5');
+    expect(await asksToStay(page)).toBe(true);
+  });
+
   it('saves the text, and opens a file', async () => {
     const [download] = await Promise.all([page.waitForEvent('download'), page.getByText('Save').click()]);
     expect(download.suggestedFilename()).toBe('my-scenario.yaml');
     expect(readFileSync(await download.path(), 'utf8')).toContain('nodes: 5\n');
+    await soon(async () => expect(await asksToStay(page)).toBe(false));
     const [chooser] = await Promise.all([
       page.waitForEvent('filechooser'),
       page.getByText('Open', { exact: true }).click(),
@@ -185,6 +214,18 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     await page.locator('header .title', { hasText: 'chord-ring.yaml' }).waitFor();
     expect(await textOfLine(1)).toEqual(readFileSync('scenarios/chord-ring.yaml', 'utf8').split('\n')[0]);
     expect(await page.getByLabel('Seed').inputValue()).toBe('');
+  });
+
+  it.each([
+    ['x', 'x: 1s'],
+    ['"', '"system: chord'],
+  ])('types %s over a selection of several lines', async (key, line) => {
+    await replaceText('system: chord\nnodes: 3\nduration: 1s');
+    for (const press of ['Control+Home', 'Shift+ArrowDown', 'Shift+ArrowDown', 'Control+Shift+ArrowRight'])
+      await page.keyboard.press(press);
+    await page.keyboard.type(key);
+    expect(await textOfLine(1)).toBe(line);
+    expect(problems).toEqual([]);
   });
 
   it.each([
@@ -268,13 +309,13 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
 
   it('keeps to the policy of the site', () => expect(problems).toEqual([]));
 
-  it('opens a starter file from the menu "New"', async () => {
-    // A phone has no room for this menu.
-    await page.setViewportSize({ width: 1280, height: 800 });
+  it('opens a starter file from the menu "New", also on a phone', async () => {
+    await page.setViewportSize({ width: 360, height: 740 });
     await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/edit.html`);
-    await page.locator('.run-verdict', { hasText: 'lookups correct' }).waitFor();
+    await page.locator('.run-verdict', { hasText: 'lookups correct' }).waitFor({ state: 'attached' });
     await page.getByText('New', { exact: true }).click();
     await page.getByRole('button', { name: 'gossip.yaml' }).click();
+    await page.setViewportSize({ width: 1280, height: 800 });
     await page.locator('.title', { hasText: 'gossip.yaml' }).waitFor();
     expect(await save()).toBe(readFileSync('scenarios/start/gossip.yaml', 'utf8'));
   });
@@ -285,5 +326,13 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     expect(await looksOf('.run-verdict', 'opacity')).toEqual(['1']);
     await replaceText('system: gossip\nnodes: 3\nduration: 5s\n');
     await soon(async () => expect(await looksOf('.run-verdict', 'opacity')).not.toEqual(['1']));
+  });
+
+  it('asks before a dropped scenario replaces the text, and plays a dropped recording', async () => {
+    await drop(page, 'scenarios/chord-ring.yaml');
+    await page.getByRole('button', { name: 'Replace', exact: true }).click();
+    await page.locator('.title', { hasText: 'chord-ring.yaml' }).waitFor();
+    await drop(page, 'scenarios/lessons/02-a-peer-joins.recording');
+    await page.locator('.steps small', { hasText: '1 of' }).waitFor();
   });
 });

@@ -1,7 +1,7 @@
 /** The components of a lesson, each by itself. */
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../../../scripts/browser.ts';
-import { soon } from '../../../support/browser.ts';
+import { asksToStay, soon } from '../../../support/browser.ts';
 import { Harness } from '../harness.ts';
 import { lessonStates } from '../states.ts';
 
@@ -136,6 +136,13 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       ),
     );
     await harness.pin('cards');
+  });
+
+  it('the browser asks before it drops answers that it could not store', async () => {
+    await harness.run(`localStorage.setItem('peerscope.lessons', '{ "format": 999 }')`);
+    await harness.show(LESSON, shown({ work: { answers: { a: ['b'] }, tries: [] } }, true));
+    await soon(async () => expect(await asksToStay(harness.page)).toBe(true));
+    await harness.run('localStorage.clear()');
   });
 
   it('the space bar stays in a lesson, and the reader leaves it when asked', async () => {

@@ -114,8 +114,27 @@ describe.skipIf(executablePath === undefined)('play', () => {
       await slider(page, lever).press(key);
       await page.getByText('Solved.', { exact: true }).waitFor();
       await keep(page, `${system}-2-challenge`);
+      await page.reload();
+      await page.getByText('Solved.', { exact: true }).waitFor();
     },
   );
+
+  it.runIf(isFull)('a challenge on a phone has its verdict below the controls, and no English in Spanish', async () => {
+    const phone = await newTab(browser, { viewport: { width: 390, height: 844 } }, LOCAL);
+    const { page } = phone;
+    await page.goto(`${address}/scenarios/play/chord.html?lang=es`);
+    await page.getByLabel('Reto', { exact: true }).selectOption('Sobrevivir al churn');
+    await page.locator('.verdict li').waitFor();
+    const [sliders, verdict] = [
+      await page.locator('.sliders').boundingBox(),
+      await page.locator('.verdict').boundingBox(),
+    ];
+    expect(verdict.y - (sliders.y + sliders.height)).toBeLessThan(20);
+    expect(await page.locator('.play tbody th').allTextContents()).toContain('Sospechas falsas');
+    await page.locator('#hand-in').dispatchEvent('click');
+    await page.getByText('Reto: Sobrevivir al churn').waitFor();
+    expect(phone.problems).toEqual([]);
+  });
 
   it.runIf(isFull)('changes the run by three gestures, and a link keeps them and the controls', async () => {
     await page.goto(`${address}/scenarios/play/chord.html?set=nodes=8#0:20`);

@@ -57,7 +57,10 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       changed("session.act({ kind: 'whatIf', action: { kind: 'join', arguments: {}, count: 1 } })"),
     );
     await step('a challenge', 'store.choose(store.getSnapshot().play.challenges[0])');
+    // This page has no URL for its run, so a reload would drop the challenge.
+    expect(await harness.run('store.getSnapshot().isUnsaved')).toBe(true);
     await step('no challenge', 'store.choose(null)');
+    expect(await harness.run('store.getSnapshot().isUnsaved')).toBe(false);
     await step(
       'a file with the same scenario',
       changed("session.open({ ...session.getSnapshot().run, overrides: ['nodes=5'] })"),

@@ -1,10 +1,14 @@
 /** The start page in a browser: its run, the pictures of its cards, and the way into the manual. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../../../scripts/browser.ts';
-import { soon } from '../../../support/browser.ts';
+import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
+import { drop, soon } from '../../../support/browser.ts';
 import { PICTURE, serveSite } from './served.ts';
 
+const folder = temporaryFolder();
 const clockOf = (page: Page) => page.locator('.showcase time').textContent();
 const isPlaying = (page: Page, value: boolean) =>
   page.locator(`.showcase[data-playing=${value}] .peer`).first().waitFor();
@@ -82,6 +86,26 @@ describe.skipIf(executablePath === undefined)('the start page', () => {
     await soon(async () => expect(await page.locator('.thumbnail[aria-busy=true]').count()).toBe(0));
     const pictures = await page.locator('.thumbnail > *').evaluateAll((all) => all.map(({ innerHTML }) => innerHTML));
     expect(new Set(pictures).size).toBe(await page.locator('.card').count());
+  });
+
+  it('opens a dropped recording, and leaves nothing of it in the URL or the storage', async () => {
+    const page = await open('index.html', { reducedMotion: 'reduce' });
+    await page.getByRole('contentinfo').waitFor();
+    await drop(page, 'scenarios/lessons/02-a-peer-joins.recording');
+    await page.locator('.steps small', { hasText: '1 of' }).waitFor();
+    expect(page.url()).toMatch(/\/run\.html$/);
+    expect(await page.evaluate('Object.values(sessionStorage).join()')).not.toContain('recording');
+  });
+
+  it('says what to do with a dropped draft, and takes another file', async () => {
+    const page = await open('index.html', { reducedMotion: 'reduce' });
+    const draft = join(folder, 'mine.recording');
+    writeFileSync(draft, '# My lecture\npeerscope-recording: 1\nlecture: {}\nmoments: []\n');
+    await page.getByRole('contentinfo').waitFor();
+    await drop(page, draft);
+    await page.getByText(/mine\.recording is a draft.*peerscope page mine\.recording/s).waitFor();
+    await page.getByLabel('Open a run').setInputFiles('scenarios/chord-ring.yaml');
+    await page.locator(PICTURE).waitFor();
   });
 
   it('an old URL of the manual leads to the new page, with its fragment', async () => {

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeRun, encodeRun } from '../../../../../extensions/web/browser/link.ts';
-import { captureRun } from '../../../../../extensions/web/browser/worker/capture.ts';
+import { captureFile, captureRun } from '../../../../../extensions/web/browser/worker/capture.ts';
 import { type OpenedRun, openSession } from '../../../../../extensions/web/browser/worker/session.ts';
 import { createWorkerState, requireSession } from '../../../../../extensions/web/browser/worker/state.ts';
 import { jsonScriptTag, runData } from '../../../../../extensions/web/page/html.ts';
@@ -94,4 +94,33 @@ test('a submission with a bookmark opens at the submitted moment, and not as a l
   const { state } = open(run, [goTo(1), bookmark('Early'), goTo(9)]);
   const reopened = open({ ...run, ...captureRun({ sheet: { name: 'Ana', notes: '' } }, state) });
   expect(requireSession(reopened.state).session.getSnapshot()).toMatchObject({ lesson: null, view: { nowUs: 9e6 } });
+});
+
+const trunk: SessionAction = { kind: 'switchTo', timeline: 0 };
+const ANA = { name: 'Ana', notes: '' };
+
+test.each([
+  ['a crash', [crash], undefined, false],
+  ['a crash on another branch', [crash, trunk], undefined, true],
+  ['a bookmark on another branch', [crash, bookmark('Down'), trunk], undefined, false],
+  ['a submitted crash with its bookmark', [crash, bookmark('Down')], ANA, false],
+  ['a branch beside the submitted one', [crash, bookmark('Down'), trunk], ANA, true],
+])('%s counts as saved only if the file has it', (_, actions, sheet, staysUnsaved) => {
+  const run = runData({ file: 'a.yaml', text: GREETINGS }, {});
+  const { state } = open(run, [goTo(2), ...actions]);
+  const isUnsaved = ({ savedWork, session }) => savedWork.isStale() || session.getSnapshot().hasUnsavedEdits;
+  captureRun({ sheet }, state);
+  expect(isUnsaved(state)).toBe(true);
+  const file = { ...run, ...captureFile({ sheet }, state) };
+  expect(isUnsaved(state)).toBe(staysUnsaved);
+  expect(file.recording?.includes('crash greeter-1') === true).toBe(!staysUnsaved);
+  expect(isUnsaved(open(file).state)).toBe(false);
+});
+
+test('the file of a run with bookmarks is a lecture, and opens at its start', () => {
+  const run = runData({ file: 'a.yaml', text: GREETINGS }, { event: 3 });
+  const { state } = open(run, [goTo(2), bookmark('Here')]);
+  const reopened = open({ ...run, ...captureFile({}, state) });
+  expect(reopened.screen).toMatchObject({ nowUs: 0, marks: [expect.stringContaining('Here')] });
+  expect(reopened.state.session.getSnapshot().lecture.boundary).toBe('start of lecture');
 });

@@ -28,10 +28,12 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       ],
       branch: 'a recording',
     };
+    const capture = '=(details) => (calls.push(details), Promise.resolve({ recording: "text" }))';
     const session = (own: object | null) => ({
       getSnapshot: `=() => (${JSON.stringify({ submission: own, run: { event: 5 } })})`,
       open: '$open',
-      capture: '=(details) => (calls.push(details), Promise.resolve({ recording: "text" }))',
+      capture,
+      captureFile: capture,
     });
     const reading = (changes: object) => ({
       submission: { ...submission, ...changes },
@@ -92,6 +94,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
         page: { ...page, branches: branches.map((line) => ({ ...line, isCurrent: !line.isCurrent })) },
       }),
     );
+    await harness.page.getByLabel('Your name').fill('Ben');
     await harness.page.getByText('Copy link').click();
     await harness.page.getByText('Copied').waitFor();
     harness.note('link', await harness.run("web.link.decodeRun((await navigator.clipboard.readText()).split('#')[1])"));

@@ -10,7 +10,17 @@ import { systems } from '../../../../../../protocols/registry.ts';
 import { executablePath } from '../../../../../../scripts/browser.ts';
 import { temporaryFolder } from '../../../../../support/cli/fake-shell.ts';
 import { isFull } from '../../../../../support/long.ts';
-import { closeTabs, LOCAL, newTab, open, sharedBrowser, site, soon, type Tab } from '../../../../support/browser.ts';
+import {
+  asksToStay,
+  closeTabs,
+  LOCAL,
+  newTab,
+  open,
+  sharedBrowser,
+  site,
+  soon,
+  type Tab,
+} from '../../../../support/browser.ts';
 import { sim } from '../../../../support/shell.ts';
 
 const folder = temporaryFolder();
@@ -131,6 +141,7 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
     await ana.locator('[aria-busy=false] .guesses button', { hasText: RIGHT[2] }).click();
     await ana.locator('.feedback[data-kind=right]').waitFor();
     await keep(ana, 'work');
+    expect(await asksToStay(ana)).toBe(true);
     expect(await kept(ana)).toBe(before);
 
     // Ben opens Ana's page in his own lesson, and then by itself.
@@ -144,6 +155,41 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
     await keep(ben, 'sheet-phone');
   }, 300_000);
 
+  it('the next student at the same browser gets neither the name nor the notes', async () => {
+    const { page } = await reader(LESSON);
+    const fields = () =>
+      page.locator('.sheet :is(input, textarea)').evaluateAll((all) => all.map(({ value }) => value));
+    const answer = async () => {
+      await page.locator('[aria-busy=false] .guesses button', { hasText: RIGHT[0] }).click();
+      await soon(async () => expect(await kept(page)).toContain(RIGHT[0]));
+    };
+    await answer();
+    expect(await asksToStay(page)).toBe(false);
+    await fillIn(page, 'Ana', 'I was ill.');
+    expect(await asksToStay(page)).toBe(true);
+    await page.keyboard.press('Escape');
+    await click(page, 'Cancel');
+    expect(await fields()).toEqual(['Ana', 'I was ill.']);
+    await save(page, 'Save as a recording', 'shared');
+    await click(page, 'Close');
+    expect(await page.evaluate('JSON.stringify([localStorage, sessionStorage])')).not.toMatch(/Ana|ill\./);
+
+    await click(page, 'Start again');
+    await click(page, 'Cancel');
+    await page.reload();
+    expect(await kept(page)).toContain(RIGHT[0]);
+    await click(page, 'Step 1');
+    await click(page, 'Start again');
+    await page.getByRole('dialog').getByRole('button', { name: 'Start again' }).click();
+    await soon(async () => expect(await kept(page)).not.toContain(RIGHT[0]));
+    await answer();
+    await page.getByText('File', { exact: true }).click();
+    await click(page, 'Submit');
+    expect(await fields()).toEqual(['', '']);
+    await page.getByLabel('Your name').fill('Ben');
+    expect(readFileSync(await save(page, 'Save as a recording', 'shared'), 'utf8')).not.toContain('I was ill');
+  });
+
   it.runIf(isFull)(
     'a challenge of play, with the values of its controls',
     async () => {
@@ -151,6 +197,8 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
       await page.getByLabel('Challenge').selectOption('Survive churn');
       await page.getByText('Not solved yet.').waitFor();
       await page.getByRole('slider', { name: 'Replication factor' }).fill('2');
+      await page.getByText('Solved.', { exact: true }).waitFor();
+      await page.reload();
       await page.getByText('Solved.', { exact: true }).waitFor();
       await fillIn(page, 'Dan');
       const file = await save(page, 'Save as an HTML file', 'play');

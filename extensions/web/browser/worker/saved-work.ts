@@ -1,0 +1,46 @@
+/** Knows which of the user's changes to the open run are in a file. The session knows that of bookmarks. */
+import type { Injection, Timeline } from '../../../../player/playback/timeline.ts';
+import type { Session } from '../../../../player/session.ts';
+
+export class SavedWork {
+  private readonly session: Session;
+  /** Those of the opened file, and of each file that was saved since. */
+  private readonly injections: Set<Injection>;
+  /** The answers in the opened submission, or in the last saved one. */
+  private answers: string | null;
+
+  constructor(session: Session) {
+    this.session = session;
+    this.injections = new Set(session.player.timelines.flatMap(({ injections }) => injections));
+    this.answers = this.readAnswers();
+  }
+
+  /** Whether an injection, or an answer in an opened submission, is in no file. */
+  isStale(): boolean {
+    const { player, getSnapshot } = this.session;
+    // A lesson itself leaves the student's branches behind.
+    const timelines = getSnapshot().lesson === null ? player.timelines : [player.timeline];
+    const isSaved = ({ injections }: Timeline) => injections.every((each) => this.injections.has(each));
+    return !timelines.every(isSaved) || this.readAnswers() !== this.answers;
+  }
+
+  /** Call this when the user gets a file. */
+  update(content: 'all branches' | 'this branch' | 'submission'): void {
+    const { player, savedEdits, driver, getSnapshot } = this.session;
+    const hasAll = content === 'all branches';
+    for (const { injections } of hasAll ? player.timelines : [player.timeline])
+      for (const injection of injections) this.injections.add(injection);
+    const { timelines, bookmarks } = getSnapshot().view;
+    if (hasAll || bookmarks.length === timelines.flatMap((each) => each.bookmarks).length) savedEdits.update();
+    if (content === 'submission') this.answers = this.readAnswers();
+    driver.redraw();
+  }
+
+  /** Null for the user's own lesson, whose answers are in the browser's storage. */
+  private readAnswers(): string | null {
+    const { recordings, getSnapshot } = this.session;
+    const work = getSnapshot().lesson?.state.work;
+    if (work === undefined || recordings?.files.replay?.recording.sheet === undefined) return null;
+    return JSON.stringify([work.answers, work.tries.length]);
+  }
+}
