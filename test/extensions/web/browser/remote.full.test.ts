@@ -108,6 +108,13 @@ describe.skipIf(executablePath === undefined)('the page and its workers', () => 
     await harness.page.getByLabel('Title', { exact: true }).fill('First');
     await harness.page.locator('.mistake').waitFor({ state: 'detached' });
     await click('Add choices');
+    for (const [name, choices] of [
+      ['Remove', 1],
+      ['Undo', 2],
+    ] as const) {
+      await click(name);
+      await soon(async () => expect(await harness.page.locator('.options fieldset').count()).toBe(choices));
+    }
     const hides = harness.page.getByLabel('Hide messages');
     const kept = (code: string) =>
       harness.run(
