@@ -1,6 +1,6 @@
 /** How much of a run's time the checks of its properties take. */
 import { sumOf } from '../../sim/base/collections.ts';
-import type { CheckTimer } from '../../sim/engine/measure/monitors.ts';
+import type { CheckTimer } from '../../sim/observers/properties/monitors.ts';
 
 /** A shorter time says little: at first, all code is slow. */
 const MIN_MS = 1000;

@@ -1,6 +1,6 @@
 /** Finds the random faults that have happened in too few runs of a cell to show what they do. */
 import { countEach } from '../../sim/base/collections.ts';
-import type { Simulation } from '../../sim/engine/simulation.ts';
+import type { Simulation } from '../../sim/simulation/simulation.ts';
 
 export const MIN_RUNS_WITH_FAULT = 3;
 

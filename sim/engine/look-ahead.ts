@@ -10,17 +10,17 @@ export interface AwaitedOperation {
   readonly untilUs: number;
 }
 
-/** Runs `work` without observers, listeners and recordings, and then undoes all that it has done. */
+/** Runs `work` without listeners and recordings, and then undoes all that it has done. */
 export function withoutTrace<P extends ProtocolTypes, Result>(engine: Engine<P>, work: () => Result): Result {
-  const { plan, observer, draws, outputs, keepsCheckpointBeforeEnd, history, machines } = engine;
+  const { plan, draws, outputs, keepsCheckpointBeforeEnd, history, machines } = engine;
   const [end, onResult, onEffect] = [takeCheckpoint(engine), history.listener, machines.context.listener];
-  Object.assign(engine, { observer: null, draws: null, outputs: null, keepsCheckpointBeforeEnd: false });
+  Object.assign(engine, { draws: null, outputs: null, keepsCheckpointBeforeEnd: false });
   history.listener = null;
   machines.context.listener = null;
   try {
     return work();
   } finally {
-    Object.assign(engine, { plan, observer, draws, outputs, keepsCheckpointBeforeEnd });
+    Object.assign(engine, { plan, draws, outputs, keepsCheckpointBeforeEnd });
     history.listener = onResult;
     machines.context.listener = onEffect;
     restoreCheckpoint(engine, end);

@@ -85,6 +85,15 @@ export class RunState<P extends ProtocolTypes> {
   /** The paths of the functions of a user's modification that the run has called. */
   calledChanges: readonly string[] = [];
 
+  // An observer sees from these that an event has changed something. Checkpoints do not include them.
+
+  /** Grows when the judge's state may have changed, even in place. */
+  judgeChanges = 0;
+  /** Grows when a process is added, starts, stops or is removed. */
+  memberChanges = 0;
+  /** Grows with each request of the script or of a workload with `count`. */
+  workloadChanges = 0;
+
   constructor(plan: Plan<P>) {
     this.plan = plan;
     this.workloadEndUs = plannedWorkloadEndUs(plan);

@@ -4,10 +4,10 @@
  */
 import { sumOf } from '../base/collections.ts';
 import { toCanonicalJson } from '../engine/effect-hash.ts';
-import { Simulation } from '../engine/simulation.ts';
 import { withLiveLog } from '../recording/live-log.ts';
 import type { LiveEntry } from '../scenario/live-log.ts';
 import type { Plan } from '../scenario/plan.ts';
+import { Simulation } from '../simulation/simulation.ts';
 
 /** Entries after the point at which the log stops to fit today's code stay as they are. */
 export function withRequestIndexes(log: readonly LiveEntry[], plan: Plan): readonly LiveEntry[] {

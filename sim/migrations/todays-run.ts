@@ -6,7 +6,6 @@
 import { formatDuration } from '../base/time.ts';
 import { ProgramError } from '../contract/hosting.ts';
 import { SetupError } from '../contract/system.ts';
-import { Simulation } from '../engine/simulation.ts';
 import { listBranches, toOtherBranch } from '../recording/lecture.ts';
 import { submittedBranch } from '../recording/lesson/submission.ts';
 import { listFailedExpectations } from '../recording/lost-effect.ts';
@@ -15,6 +14,7 @@ import { BY_TIME, recordAgain } from '../recording/recorder.ts';
 import type { EarlierRun, Injection, RecordedEntry, Recording } from '../recording/recording.ts';
 import { Replay } from '../recording/replay.ts';
 import { type Action, namesEvent, type Plan } from '../scenario/plan.ts';
+import { Simulation } from '../simulation/simulation.ts';
 import { isEarlier, THIS_RELEASE } from './releases.ts';
 import { listStoredFacts } from './stored-facts.ts';
 

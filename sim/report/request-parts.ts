@@ -4,9 +4,9 @@
  */
 import { formatDuration } from '../base/time.ts';
 import { findShare } from '../contract/metric-table.ts';
-import type { Simulation } from '../engine/simulation.ts';
 import { isInWindow, measuredTime } from '../scenario/measured.ts';
 import type { TimeWindow } from '../scenario/plan.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import type { ExpectationResult } from './expectations/result.ts';
 import { type OperationsReport, operationsReport } from './metrics/operations.ts';
 import { listAwaited, playOut } from './metrics/play-out.ts';

@@ -9,8 +9,8 @@ import { hasJudge, isUnjudged, NOT_JUDGED } from '../contract/no-judge.ts';
 import type { Kinded } from '../contract/protocol-types.ts';
 import type { System } from '../contract/system.ts';
 import type { OperationRecord } from '../contract/world.ts';
-import type { Simulation } from '../engine/simulation.ts';
 import { overdueAfterUs } from '../scenario/deadlines.ts';
+import type { Simulation } from '../simulation/simulation.ts';
 import { countUnfinished, type OperationsReport, verdictName } from './metrics/operations.ts';
 
 /** The classes of the requests that count in a share. */

@@ -5,7 +5,7 @@
 import { indices } from '../../base/collections.ts';
 import { MILLISECOND } from '../../base/time.ts';
 import { listOperationNames } from '../../contract/names.ts';
-import type { Simulation } from '../../engine/simulation.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import { type Lack, lacksOperations } from './lack.ts';
 import { findResultWindow, isRecord, type Pretence, type Trace, traceReads, traceWith } from './reads.ts';
 import { listWrongKinds } from './selections.ts';

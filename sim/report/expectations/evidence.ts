@@ -3,8 +3,8 @@
 import { findShare } from '../../contract/metric-table.ts';
 import { isMissingResult } from '../../contract/missing-results.ts';
 import { hasJudge } from '../../contract/no-judge.ts';
-import type { Simulation } from '../../engine/simulation.ts';
 import type { Expectation, Plan } from '../../scenario/plan.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import { nameOperation, type OperationsReport } from '../metrics/operations.ts';
 import { findEmptyCheck } from './empty-checks.ts';
 import { listEntryOutcomes } from './impossible-entries.ts';

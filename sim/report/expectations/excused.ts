@@ -5,9 +5,9 @@
  */
 import { formatDuration, MINUTE, SECOND } from '../../base/time.ts';
 import { formatContractViolation } from '../../contract/contract-violation.ts';
-import { Simulation } from '../../engine/simulation.ts';
 import { settledFromUs } from '../../scenario/deadlines.ts';
 import type { Expectation, Plan } from '../../scenario/plan.ts';
+import { Simulation } from '../../simulation/simulation.ts';
 import { type CheckedPeriod, planCalmRun, removeFaults } from './calm-plan.ts';
 import { rememberFor } from './remember.ts';
 import type { Assessment } from './result.ts';

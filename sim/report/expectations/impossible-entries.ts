@@ -4,8 +4,8 @@
  */
 import { findCounted, findMetric } from '../../contract/metric-table.ts';
 import type { FaultTally } from '../../engine/environment/actions.ts';
-import type { Simulation } from '../../engine/simulation.ts';
 import type { FaultRate, Plan, TimedAction } from '../../scenario/plan.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import type { OperationsReport } from '../metrics/operations.ts';
 import type { Lack } from './lack.ts';
 

@@ -6,8 +6,8 @@
 import { distance } from 'fastest-levenshtein';
 import { indices } from '../../base/collections.ts';
 import type { System } from '../../contract/system.ts';
-import type { Simulation } from '../../engine/simulation.ts';
 import { nearest, normalizeName } from '../../scenario/errors/nearest.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import { isRecord, type MissingRead, traceReads } from './reads.ts';
 
 export interface MissingField {

@@ -1,6 +1,7 @@
 /** A property of results does not hold as long as an operation that is pending at the end may violate it. */
-import type { Simulation } from '../../engine/simulation.ts';
+
 import type { Expectation, Plan } from '../../scenario/plan.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import { describeAwaited, describeCoolDown, listAwaited, playOut } from '../metrics/play-out.ts';
 import { assessProperty } from './property.ts';
 import { rememberFor } from './remember.ts';

@@ -3,8 +3,8 @@ import { groupBy, indices, mapValues } from '../../base/collections.ts';
 import type { ResultSelection } from '../../contract/names.ts';
 import { checkProperty } from '../../contract/violation.ts';
 import type { OperationRecord, ProcessView, World } from '../../contract/world.ts';
-import { createResultWindow, type ResultWindow } from '../../engine/measure/reader.ts';
-import type { Simulation } from '../../engine/simulation.ts';
+import { createResultWindow, type ResultWindow } from '../../engine/judge/reader.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import { rememberFor } from './remember.ts';
 
 /** Limits the cost. So many operations of each kind, with each kind of outcome, show what a check reads. */

@@ -1,4 +1,4 @@
-import type { Simulation } from '../../engine/simulation.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 
 interface Memory {
   /** The plan and the position of the run for which the values hold. */

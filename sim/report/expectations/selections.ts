@@ -1,6 +1,6 @@
 /** Finds the parts of a property that select a kind of result that cannot occur. */
 import { listOutcomeKinds, type ResultSelection } from '../../contract/names.ts';
-import type { Simulation } from '../../engine/simulation.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import { isTypo } from './missing-fields.ts';
 
 /** Each is a clause. @param code the source of the property. */

@@ -2,7 +2,7 @@
  * A write makes many properties false for a moment: an index lacks a file until the registration
  * arrives. An expectation can fail for that alone, and the reader would blame an earlier fault.
  */
-import type { Simulation } from '../../engine/simulation.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import { nameOf, textContextOf, valueText } from '../../steps/text.ts';
 import { falseIntervals } from './requirement.ts';
 import type { Assessment } from './result.ts';

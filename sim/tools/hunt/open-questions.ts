@@ -1,5 +1,5 @@
 /** What one run of a search has left open. The search passes only if some run decides each such question. */
-import type { Simulation } from '../../engine/simulation.ts';
+
 import { assessChecked } from '../../report/expectations/assess.ts';
 import { describeMistakenField, FORBIDS, findLackInProperty, isImplicit } from '../../report/expectations/evidence.ts';
 import { listEntryOutcomes } from '../../report/expectations/impossible-entries.ts';
@@ -8,6 +8,7 @@ import { isUsersProperty, listMissingFields } from '../../report/expectations/mi
 import { traceReads } from '../../report/expectations/reads.ts';
 import type { OperationsReport } from '../../report/metrics/operations.ts';
 import type { Expectation } from '../../scenario/plan.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import type { SeedResult } from './counterexamples.ts';
 import { findOpenCause, type OpenCause } from './open-cause.ts';
 import type { HuntBase } from './variation/swarm.ts';

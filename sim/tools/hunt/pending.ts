@@ -3,8 +3,9 @@
  * violation, the variation runs again with a cool-down. So the failure is an event of its scenario, which
  * `shrink`, `why` and a recording can show.
  */
-import type { Simulation } from '../../engine/simulation.ts';
+
 import { findRevealingCoolDown } from '../../report/expectations/pending-results.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import { planFromRaw } from '../runs/run.ts';
 import { addCoolDown, runPatiently } from './patience.ts';
 

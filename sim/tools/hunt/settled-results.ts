@@ -7,11 +7,11 @@ import { mapValues } from '../../base/collections.ts';
 import { CORRECT_RESULTS, isWrongResult } from '../../contract/correct-results.ts';
 import { CONVERGENCE_TIME, findMetric } from '../../contract/metric-table.ts';
 import { findProperty } from '../../contract/progress.ts';
-import type { Simulation } from '../../engine/simulation.ts';
 import { resolveOperation } from '../../scenario/common-names.ts';
 import { isLossyAt } from '../../scenario/deadlines.ts';
 import type { Plan } from '../../scenario/plan.ts';
 import { asRawMap, durationText, type RawMap, withEntries, withPath } from '../../scenario/syntax/raw.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import { listLastingFaults } from '../runs/extend-plan.ts';
 import type { Failure } from '../runs/failure.ts';
 

@@ -1,10 +1,10 @@
 /** The oracle of a play-out is the same scenario with a cool-down. */
 import { describe, expect, test } from 'vitest';
-import { Simulation } from '../../../../sim/engine/simulation.ts';
 import { evaluateExpectations } from '../../../../sim/report/expectations/assess.ts';
 import { collectSettledStatistics } from '../../../../sim/report/metrics/play-out.ts';
 import { measureMetric } from '../../../../sim/report/metrics/value.ts';
 import { reportOf } from '../../../../sim/report/report.ts';
+import { Simulation } from '../../../../sim/simulation/simulation.ts';
 import { loadText, runText } from '../../../support/load-text.ts';
 
 /** A lookup takes about a second, so many are on their way at the end. */
@@ -65,7 +65,7 @@ describe('a bound', () => {
 
   test('is undecided if the run cannot go on', () => {
     const run = runText(`${SLOW}expect: [lookups correct: 100%, correct results: always]`);
-    run.plan = { ...run.plan, live: { entries: [], discarded: 0, untilUs: run.nowUs, isOver: true } };
+    run.engine.plan = { ...run.plan, live: { entries: [], discarded: 0, untilUs: run.nowUs, isOver: true } };
     const finding = expect.stringMatching(/unfinished lookups: real processes made this run.*`cool-down`/);
     expect(evaluateExpectations(run)).toMatchObject(Array(2).fill({ result: 'undecided', finding }));
   });
