@@ -19,7 +19,6 @@ const CHANGES = {
   'a sort that keeps the last': (list) => list.sort((a, b) => (a.id || 1.5) - (b.id || 1.5)),
   'an assignment': (list) => list.length > 1 && Object.assign(list, { 0: list[1] }),
   'a new length': (list) => Object.assign(list, { length: 0 }),
-  'a new field of a record': (list) => list.length > 0 && Object.assign(list[0], { isSeen: true }),
 };
 
 test.each(Object.entries(CHANGES))('%s in one property changes nothing for others', (_, change) => {
@@ -38,27 +37,21 @@ test('a property that takes the last record finds all of them again', () => {
   expect(start(meddler).finish().failures).toEqual([]);
 });
 
-test('a property reads what it has assigned to a record, and no other code does', () => {
-  const listRecords = (world) => [...world.ended(), ...world.pending()];
-  const isChanged = ({ startUs, judgement }) => startUs === -1 || judgement?.verdict === 'changed';
-  const change = (record) => {
-    record.startUs = -1;
-    if (record.judgement !== null) record.judgement.verdict = 'changed';
-  };
-  const inCheck = (world) => {
-    listRecords(world).forEach(change);
-    return listRecords(world).every(isChanged);
-  };
-  const inMemory = {
-    init: () => 0,
-    observe: (_memory, { record }) => (record && change(record)) ?? 0,
-    check: (world) => world.ended().every(isChanged),
-  };
-  for (const meddler of [inCheck, inMemory]) {
-    const run = start(meddler, (world) => !listRecords(world).some(isChanged)).finish();
-    expect(run.failures).toEqual([]);
-    expect(run.operations.map(({ startUs }) => startUs)).toEqual([1e6, 2e6, 3e6, 4e6]);
-  }
+describe.each([
+  ['a field', (record) => Object.assign(record, { startUs: -1 })],
+  ['a new field', (record) => Object.assign(record, { isSeen: true })],
+  ['the verdict', (record) => record.judgement && Object.assign(record.judgement, { verdict: 'changed' })],
+])('all code shares a record, so an assignment to %s ends the run', (_, change) => {
+  test('in a check', () => {
+    const meddler = (world) => void world.ended().forEach(change);
+    expect(() => start(meddler).finish()).toThrow('no mutation: properties.meddler.check threw');
+  });
+
+  test('in a memory', () => {
+    const observe = (memory, { record }) => (record && change(record) && memory) ?? memory;
+    const meddler = { init: () => 0, observe, check: () => null };
+    expect(() => start(meddler).finish()).toThrow('no mutation: properties.meddler.memory.observe threw');
+  });
 });
 
 test('a property that changes nothing keeps its list, so that a check need not take linear time', () => {
@@ -75,7 +68,6 @@ test('the list goes back with a checkpoint', () => {
 });
 
 describe('with a judge that keeps records', () => {
-  const listRecords = (world) => [...world.ended(), ...world.pending()];
   const worker = defineMachine({
     start: () => ({}),
     onOperation: (state, { id }, ctx) => ctx.setTimer({ kind: 'finish', id }, 1_500_000, id) ?? state,
@@ -112,30 +104,6 @@ describe('with a judge that keeps records', () => {
     expect(listFailed(findsRecords)).toEqual([]);
   });
 
-  const CHANGES = {
-    'a field': (record) => Object.assign(record, { issuer: -1 }),
-    'a new field': (record) => Object.assign(record, { isSeen: true }),
-    'the verdict': (record) => record.judgement && Object.assign(record.judgement, { verdict: 'changed' }),
-  };
-  const isChanged = (record) => record.issuer < 0 || 'isSeen' in record || record.judgement?.verdict === 'changed';
-  const intact = (world, { begun, ended }) => ![...listRecords(world), ...begun, ...ended].some(isChanged);
-
-  test.each(Object.entries(CHANGES))('a change of %s reaches neither the judge nor another property', (_, change) => {
-    const inCheck = (world) => void listRecords(world).forEach(change);
-    const observe = (_memory, { record }) => (record && change(record) && 0) ?? 0;
-    const inMemory = { init: () => 0, observe, check: () => null };
-    expect(listFailed({ inCheck, inMemory, intact, ...findsRecords })).toEqual([]);
-  });
-
-  test('a property reads in a later call what it has assigned', () => {
-    const remembers = {
-      init: () => 0,
-      observe: (_memory, { record }) => (record && Object.assign(record, { isSeen: true }) && 0) ?? 0,
-      check: (world) => listRecords(world).every(isChanged),
-    };
-    expect(listFailed({ remembers, intact })).toEqual([]);
-  });
-
   describe('in a long run', () => {
     const workload = [{ work: { rate: '100/s' } }];
     const runLong = (checks: object) => {
@@ -149,16 +117,6 @@ describe('with a judge that keeps records', () => {
       const findsLast = (world, { ended }) => ended.length === 0 || world.ended().includes(ended.at(-1));
       expect(runLong({ collects, findsLast }).failures).toEqual([]);
       expect(lists.size).toBe(1);
-    });
-
-    test.each([
-      ['an older record, from the start', (ended) => ended.at(-10)],
-      ['a new record, late', (ended) => (ended.length > 250 ? ended.at(-1) : undefined)],
-    ])('a change of %s reaches no other code', (_, select) => {
-      const meddler = (world) => void Object.assign(select(world.ended()) ?? {}, { isSeen: true });
-      const run = runLong({ meddler, other: (world) => !world.ended().some(isChanged) });
-      expect(run.operations.length).toBeGreaterThan(300);
-      expect(run.failures).toEqual([]);
     });
   });
 });
