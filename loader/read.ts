@@ -1,7 +1,9 @@
 /** Reads files and folders, with limits on their size and with errors that a user understands. */
 
 import { closeSync, fstatSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, relative, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { shellQuote } from '../sim/base/escape.ts';
 import { decodeText } from '../sim/files/text.ts';
 import { nearest } from '../sim/scenario/errors/nearest.ts';
@@ -56,6 +58,15 @@ export function isInside(path: string, folder: string): boolean {
 export function toPortablePath(file: string, env: Env): string {
   const [path, folder] = [file, '.'].map((each) => resolveUserPath(each, env));
   return isInside(path, folder) ? portableRelative(folder, path) : basename(path);
+}
+
+/** The same for the absolute paths in a message, such as one of Node's. The home folder becomes `~`. */
+export function hideFolders(text: string, env: Env): string {
+  const hide = (text: string, folder: string, by: string) =>
+    dirname(folder) === folder
+      ? text
+      : text.replaceAll(`${pathToFileURL(folder).href}/`, by).replaceAll(folder + sep, by);
+  return hide(hide(text, resolveUserPath('.', env), ''), homedir(), '~/');
 }
 
 /** A scenario's text, or a file of keys. @throws like `readBytes`. */

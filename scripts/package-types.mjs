@@ -14,7 +14,7 @@ export function writeTypes(root, out) {
   );
   for (const name of readdirSync(out, { recursive: true, encoding: 'utf8' })) {
     const file = join(out, name);
-    if (name.endsWith('.d.ts') && !wanted.has(file)) rmSync(file);
+    if (/\.d\.m?ts$/.test(name) && !wanted.has(file)) rmSync(file);
   }
 }
 

@@ -1,8 +1,9 @@
 import { closeSync, ftruncateSync, openSync, rmSync, writeSync } from 'node:fs';
+import { openPart } from '../../loader/disk/write.mjs';
 import { describeError, describeWriteFailure, InputError } from '../../loader/process/errors.ts';
 import type { IncompleteFile } from './incomplete.ts';
 import { type OutputTarget, parseDescriptor } from './target.ts';
-import { commitTempFile, createTempFile } from './write.ts';
+import { describeUnfinished, type Ending, finishOutput } from './write.ts';
 
 const BUFFERED_CHARACTERS = 1 << 18;
 const LINE_FEED = 10;
@@ -15,10 +16,8 @@ const HEADER_LINES = 1;
  */
 export class LineFile {
   private readonly target: OutputTarget;
-  /**
-   * The file that is written: the final one, or a temporary file next to the one it will replace.
-   */
-  private readonly file: string;
+  /** Null for a device or a pipe, which is written directly. */
+  private readonly part: string | null;
   private readonly descriptor: number;
   private readonly isOurs: boolean;
   private buffered: string[] = [];
@@ -35,8 +34,12 @@ export class LineFile {
     const given = parseDescriptor(target.file);
     this.isOurs = given === null;
     try {
-      this.file = target.holds === 'file' ? createTempFile(target.file) : target.file;
-      this.descriptor = given ?? openSync(this.file, target.holds === 'nothing' ? 'wx' : 'w');
+      const opened =
+        target.holds === 'other'
+          ? { part: null, descriptor: given ?? openSync(target.file, 'w') }
+          : openPart(target.file);
+      this.part = opened.part;
+      this.descriptor = opened.descriptor;
     } catch (error) {
       throw new InputError(`${option}: ${target.path} cannot be written: ${describeWriteFailure(error)}`);
     }
@@ -50,30 +53,29 @@ export class LineFile {
     if (this.characters > BUFFERED_CHARACTERS) this.flush();
   }
 
-  /** Flushes the buffer, and renames a temporary file to its final name. */
-  close(): void {
+  /**
+   * Flushes the buffer, and gives the file its name.
+   * @param locate reads the position from a line; null if a file that ends there is of no use.
+   * @returns null if the target has all lines.
+   */
+  close(locate: (lastLine: string) => IncompleteFile['reached'], ending: Ending = {}): IncompleteFile | null {
     this.flush();
     try {
       if (this.isOurs) closeSync(this.descriptor);
-      // Only the header was written, so the old file stays.
-      if (this.lines <= HEADER_LINES && this.target.holds !== 'other') rmSync(this.file);
-      else if (this.problem === null) commitTempFile(this.file, this.target.file);
     } catch (error) {
       this.problem ??= describeError(error);
     }
-  }
-
-  /** @param reached reads the position from a line. @returns null if the file is complete. */
-  incomplete(reached: (lastLine: string) => IncompleteFile['reached']): IncompleteFile | null {
-    const { target, file, problem, lastLine } = this;
-    if (problem === null) return null;
-    const isTemporary = file !== target.file;
-    return {
-      file: isTemporary ? file : target.path,
-      why: problem,
-      reached: lastLine === '' ? null : reached(lastLine),
-      toReplace: isTemporary ? target.path : null,
-    };
+    const { target, part, problem, lastLine } = this;
+    if (problem === null) {
+      if (part === null) return null;
+      if (this.lines > HEADER_LINES) return finishOutput(part, target, ending);
+      // Only the header was written, so the old file stays.
+      rmSync(part, { force: true });
+      return null;
+    }
+    const reached = lastLine === '' ? null : locate(lastLine);
+    if (reached === null && part !== null) rmSync(part, { force: true });
+    return describeUnfinished(target, reached === null ? null : part, problem, reached);
   }
 
   private flush(): void {

@@ -67,10 +67,10 @@ export class Outputs {
 }
 
 /** Many outputs are written only after the run, when an error would lose its results. */
-function checkWritable({ file, holds }: OutputTarget): void {
+export function checkWritable({ file, holds }: OutputTarget): void {
   if (statOrNull(file)?.isDirectory()) throw Object.assign(new Error('it is a directory'), { code: 'EISDIR' });
-  // The separator makes it fail if the folder is a file.
-  if (holds !== 'other' && !isWritable(file)) accessSync(dirname(file) + sep, constants.W_OK);
+  // The part file needs the folder. The separator makes it fail if that is a file.
+  if (holds !== 'other') accessSync(dirname(file) + sep, constants.W_OK);
 }
 
 /** For a folder that is created only if a run fails. A run that passes does not need it, so this is no error. */
@@ -81,7 +81,7 @@ export function warnOfUnwritableFolder(option: string, path: string, { env, err 
     err.write(`${option}: ${escapeLine(path)} cannot be written, so no run can be saved\n`);
 }
 
-export const isWritable = (file: string): boolean => orNull(() => accessSync(file, constants.W_OK)) !== null;
+const isWritable = (file: string): boolean => orNull(() => accessSync(file, constants.W_OK)) !== null;
 
 /** False without a terminal. */
 export async function confirm(question: string, { terminal }: Shell): Promise<boolean> {

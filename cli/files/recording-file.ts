@@ -1,52 +1,40 @@
-/** Writes recordings. Each write replaces the whole file at once, so it is always valid. */
-import { rmSync } from 'node:fs';
-import { describeWriteFailure, InputError, tryOrExplain } from '../../loader/process/errors.ts';
-import type { Recording, RecordingEnd } from '../../sim/recording/recording.ts';
+/** Writes a recording while its run goes on. Each write replaces the whole part file at once, so it is always valid. */
+import { ANY_VERSION, writePart, writeWhole } from '../../loader/disk/write.mjs';
+import { describeWriteFailure, InputError } from '../../loader/process/errors.ts';
+import type { EndReason, Recording, RecordingEnd } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
 import type { Shell } from '../shell/shell.ts';
-import type { IncompleteFile } from './incomplete.ts';
+import { type IncompleteFile, incompleteLines } from './incomplete.ts';
 import type { OutputTarget } from './target.ts';
-import { commitTempFile, createTempFile, writeAtomically } from './write.ts';
+import { describeUnfinished, finishOutput } from './write.ts';
 
 /** The time between two writes. A killed process loses at most this much. */
 const FLUSH_MS = 2_000;
-const NOT_WRITTEN = 'the recording cannot be written';
 
-/** A recording, written every two seconds. An old file stays until the new one is complete. */
+/** A recording, written every two seconds. It gets its name with the write in which its run has ended. */
 export class RecordingFile {
+  /** Null if the last write has succeeded. */
+  incomplete: IncompleteFile | null = null;
   private readonly target: OutputTarget;
   private readonly nowMs: () => number;
+  private readonly format: (recording: Recording) => string;
   private nextMs: number;
-  /** The file that is written: the final one, or a temporary file next to an existing one. */
-  private file: string | null = null;
-  /** The end of the recording that was written last. */
-  private reached: RecordingEnd | null = null;
-  /** Why the last write failed; null if it did not. */
-  private problem: string | null = null;
+  /** The part file, and the end of the recording in it; null before the first write and after the last. */
+  private written: { readonly part: string; readonly ended: RecordingEnd } | null = null;
 
-  constructor(target: OutputTarget, { nowMs }: Pick<Shell, 'nowMs'>) {
+  constructor(target: OutputTarget, { nowMs }: Pick<Shell, 'nowMs'>, format = recordingText) {
     this.target = target;
     this.nowMs = nowMs;
+    this.format = format;
     this.nextMs = nowMs() + FLUSH_MS;
   }
 
   /** @throws InputError if it cannot be written. */
   write(recording: Recording): void {
-    const { target } = this;
-    this.nextMs = this.nowMs() + FLUSH_MS;
-    try {
-      // The write would replace a device with a file.
-      if (target.holds === 'other') throw new Error('it is not a file');
-      this.file ??= target.holds === 'file' ? createTempFile(target.file) : target.file;
-      writeAtomically(this.file, recordingText(recording));
-      this.reached = recording.ended;
-      if (recording.ended.how !== 'unfinished') this.complete();
-      this.problem = null;
-    } catch (error) {
-      this.problem = describeWriteFailure(error);
-      if (this.reached === null && this.isTemporary) rmSync(this.file ?? '', { force: true });
-      throw new InputError(`${target.path}: ${NOT_WRITTEN}: ${this.problem}`);
-    }
+    this.attempt(recording);
+    const { incomplete, target } = this;
+    if (incomplete?.reached === 'end') throw new InputError(incompleteLines(incomplete).join(' '));
+    if (incomplete !== null) throw refuseRecording(target, incomplete.why);
   }
 
   /** Writes the recording if the last write is two seconds old. */
@@ -54,47 +42,41 @@ export class RecordingFile {
     if (this.nowMs() >= this.nextMs) this.attempt(recording());
   }
 
-  /** Like `write`, but does not throw: `incomplete` has the problem. */
+  /** Like `write`, but does not throw: the run continues, and the next write may succeed. */
   attempt(recording: Recording): void {
+    this.nextMs = this.nowMs() + FLUSH_MS;
     try {
-      this.write(recording);
-    } catch {
-      // The run continues without its recording. The next write may succeed.
+      const part = this.store(this.format(recording));
+      const { ended } = recording;
+      const isOver = ended.how !== 'unfinished';
+      this.written = isOver ? null : { part, ended };
+      this.incomplete = isOver ? finishRecording(part, this.target, ended.how) : null;
+    } catch (error) {
+      const { target, written } = this;
+      const reached = written && { event: written.ended.event, us: written.ended.us };
+      this.incomplete = describeUnfinished(target, written?.part ?? null, describeWriteFailure(error), reached);
     }
   }
 
-  /** Null if the recording was written completely. */
-  get incomplete(): IncompleteFile | null {
-    const { target, file, isTemporary, reached, problem } = this;
-    if (problem === null) return null;
-    return {
-      file: isTemporary && file !== null ? file : target.path,
-      why: problem,
-      reached: reached === null ? null : { event: reached.event, us: reached.us },
-      toReplace: isTemporary ? target.path : null,
-    };
-  }
-
-  private get isTemporary(): boolean {
-    return this.file !== null && this.file !== this.target.file;
-  }
-
-  private complete(): void {
-    if (this.file !== null) commitTempFile(this.file, this.target.file);
-    this.file = this.target.file;
+  /** @returns the part file. */
+  private store(text: string): string {
+    if (this.written === null) return beginRecording(this.target, text);
+    writeWhole(this.written.part, text, ANY_VERSION);
+    return this.written.part;
   }
 }
 
-/** Replaces a recording with a new version of it. @throws InputError if it cannot be written. */
-export function replaceRecording(target: OutputTarget, recording: Recording): void {
-  writeRecordingFile(target, () => recordingText(recording));
+/** @returns the part file. @throws the error of the operating system. */
+export function beginRecording({ file, holds }: OutputTarget, text: string): string {
+  // The part file would replace a device.
+  if (holds === 'other') throw new Error('it is not a file');
+  return writePart(file, text);
 }
 
-/** Writes the whole text at once. @throws InputError if it cannot be made or written. */
-export function writeRecordingFile({ path, file, holds }: OutputTarget, makeText: () => string): void {
-  const write = () => {
-    if (holds === 'other') throw new Error('it is not a file');
-    writeAtomically(file, makeText());
-  };
-  tryOrExplain(`${path}: ${NOT_WRITTEN}`, write, describeWriteFailure);
+export function finishRecording(part: string, target: OutputTarget, how: EndReason): IncompleteFile | null {
+  return finishOutput(part, target, { isCutShort: how === 'interrupted' || how === 'unfinished' });
+}
+
+export function refuseRecording({ path }: OutputTarget, why: string): InputError {
+  return new InputError(`${path}: the recording cannot be written: ${why}`);
 }

@@ -1,6 +1,7 @@
 /** Which file the path of an output means, and what is there now. */
 import { lstatSync, readlinkSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { readVersion, type Version } from '../../loader/disk/write.mjs';
 import { orNull } from '../../loader/process/errors.ts';
 import { type Env, resolveUserPath } from '../../loader/process/user.ts';
 
@@ -11,16 +12,21 @@ export interface OutputTarget {
   readonly file: string;
   /** What is there now. `other` cannot be replaced by a file: a device, a pipe, a folder. */
   readonly holds: 'nothing' | 'file' | 'other';
+  /** What is there now, and may be replaced if the user agrees. A later version of the file stays. */
+  readonly version: Version;
+  /** Whether the path's last name is a symbolic link. */
+  readonly isLink: boolean;
 }
 
 export function resolveTarget(path: string, env: Env): OutputTarget {
   const named = resolveUserPath(path, env);
   // Also when the shell has redirected them to a file.
-  if (parseDescriptor(named) !== null) return { path, file: named, holds: 'other' };
+  if (parseDescriptor(named) !== null) return { path, file: named, holds: 'other', version: null, isLink: false };
   const stats = statOrNull(named);
   const file = resolveLinks(named);
-  if (stats === null) return { path, file, holds: 'nothing' };
-  return { path, file, holds: stats.isFile() ? 'file' : 'other' };
+  const target = { path, file, version: readVersion(file), isLink: isLink(named) };
+  if (stats === null) return { ...target, holds: 'nothing' };
+  return { ...target, holds: stats.isFile() ? 'file' : 'other' };
 }
 
 /** The number in `/dev/fd/3`; null for other paths. */
@@ -40,10 +46,11 @@ function resolveLinks(path: string): string {
     const folder = dirname(path);
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT' || folder === path) return path;
     const target = join(resolveLinks(folder), basename(path));
-    const isLink = lstatSync(target, { throwIfNoEntry: false })?.isSymbolicLink() === true;
-    return isLink ? resolveLinks(resolve(dirname(target), readlinkSync(target))) : target;
+    return isLink(target) ? resolveLinks(resolve(dirname(target), readlinkSync(target))) : target;
   }
 }
+
+const isLink = (path: string) => orNull(() => lstatSync(path))?.isSymbolicLink() === true;
 
 export function statOrNull(path: string) {
   return orNull(() => statSync(path, { bigint: true }));

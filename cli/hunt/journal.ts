@@ -3,6 +3,7 @@
  * result of a seed.
  */
 import { mkdirSync, statSync } from 'node:fs';
+import { writeNew } from '../../loader/disk/write.mjs';
 import { describeError, InputError, orNull } from '../../loader/process/errors.ts';
 import { portableJoin } from '../../loader/process/paths.ts';
 import { resolveUserPath } from '../../loader/process/user.ts';
@@ -10,7 +11,6 @@ import { listFolder } from '../../loader/read.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import type { SeedResult } from '../../sim/tools/hunt/counterexamples.ts';
 import { Journal, readJournal, toJsonLine } from '../cores/journal.ts';
-import { writeNew } from '../files/write.ts';
 import type { Shell } from '../shell/shell.ts';
 
 const FORMAT = 1;

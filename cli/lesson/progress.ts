@@ -1,11 +1,11 @@
 /** Stores the user's progress in all lessons in one local file. */
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { ANY_VERSION, writeWhole } from '../../loader/disk/write.mjs';
 import { describeError, orNull } from '../../loader/process/errors.ts';
 import type { Lesson } from '../../player/lesson/lesson.ts';
 import { serializeProgress } from '../../player/lesson/stored-progress.ts';
 import { parseProgress, type StudentProgress } from '../../sim/recording/lesson/progress.ts';
-import { writeAtomically } from '../files/write.ts';
 import type { Shell } from '../shell/shell.ts';
 
 /** Null if the user has no home folder. */
@@ -34,7 +34,7 @@ export function saveProgress(
   if (file === null || JSON.stringify(progress) === JSON.stringify(loadProgress(lesson, env))) return;
   try {
     mkdirSync(dirname(file), { recursive: true });
-    writeAtomically(file, `${serializeProgress(loadAllProgress(env), lesson.id, progress)}\n`);
+    writeWhole(file, `${serializeProgress(loadAllProgress(env), lesson.id, progress)}\n`, ANY_VERSION);
   } catch (error) {
     err.write(`${file}: your answers are not kept: ${describeError(error)}\n`);
   }

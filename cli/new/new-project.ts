@@ -4,8 +4,9 @@
  * The project has its own copy of Peerscope in `vendor/`, so it installs on any machine. A version
  * number would not do: the name `peerscope` on the npm registry is not ours.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { writeAll } from '../../loader/disk/write.mjs';
 import { describeError, InputError } from '../../loader/process/errors.ts';
 import { isClone, PROJECT } from '../../loader/process/installation.ts';
 import { npmName, resolveUserPath } from '../../loader/process/user.ts';
@@ -64,7 +65,9 @@ export async function newProject(named: string, options: NewOptions, shell: Shel
       throw new InputError(`${named}: this folder is not empty`);
     const template = await chooseTemplate(options, shell);
     if (isClone) shell.err.write('Packing Peerscope for the project. The first time, this can take a minute.\n');
-    writeAllOrNothing(folder, createFiles(basename(folder), template));
+    const files = Object.entries(createFiles(basename(folder), template));
+    // Half a project would block the next attempt.
+    writeAll(files.map(([name, content]) => ({ file: join(folder, name), content, replaces: null })));
     const npm = npmName(shell.env);
     shell.out.write(
       `${named} has ${template.contents}. Next:\n  cd ${shellQuote(named)}\n  ${npm} install\n  ${npm} start\n`,
@@ -111,19 +114,4 @@ function createManifest(name: string, { scripts, systems }: Template, tarball: s
     ...(systems === null ? {} : { peerscope: { systems } }),
     devDependencies: { peerscope: `file:${tarball}`, ...(systems === null ? {} : tools) },
   };
-}
-
-/** Half a project would block the next attempt, so an error removes what was written. */
-function writeAllOrNothing(folder: string, files: Files): void {
-  const created: string[] = [];
-  try {
-    for (const [name, content] of Object.entries(files)) {
-      const file = join(folder, name);
-      created.push(mkdirSync(dirname(file), { recursive: true }) ?? file);
-      writeFileSync(file, content);
-    }
-  } catch (error) {
-    for (const path of created) rmSync(path, { recursive: true, force: true });
-    throw error;
-  }
 }

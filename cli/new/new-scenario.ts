@@ -1,6 +1,7 @@
 /** `new FILE --starter SYSTEM`: copies a starter file, with the copy's name in the commands of its head. */
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { writeWhole } from '../../loader/disk/write.mjs';
 import { looksLikeFile } from '../../loader/find.ts';
 import { describeWriteFailure, InputError } from '../../loader/process/errors.ts';
 import { commandName, resolveUserPath } from '../../loader/process/user.ts';
@@ -20,7 +21,7 @@ export function newScenario(named: string, system: StarterName, shell: Shell): E
     .replaceAll('./peerscope', () => commandName(env));
   try {
     mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, text, { flag: 'wx' });
+    writeWhole(path, text);
   } catch (error) {
     throw new InputError(`${file}: ${describeWriteFailure(error)}`);
   }

@@ -1,11 +1,11 @@
 /** The saved data of a process, as one JSON file. A crash leaves the old content or the new. */
-import { closeSync, fsyncSync, openSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { closeSync, fsyncSync, openSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { ANY_VERSION, writeWhole } from '../../loader/disk/write.mjs';
 
 /** Returns when the data is on the disk. */
 export function writeDurably(file: string, value: unknown): void {
-  writeFileSync(`${file}.new`, JSON.stringify(value), { flush: true });
-  renameSync(`${file}.new`, file);
+  writeWhole(file, JSON.stringify(value), ANY_VERSION, { flush: true });
   // The new name is part of the folder, which Windows cannot flush.
   if (process.platform === 'win32') return;
   const folder = openSync(dirname(file), 'r');

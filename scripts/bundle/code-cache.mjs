@@ -4,15 +4,12 @@
 // writes it again. The file has a checksum, a line of JSON with the uses, and V8's data. V8 itself checks only
 // the length of the source, and may crash on damaged data. So the checksum covers the source too.
 
-import { createRequire } from 'node:module';
-
-const require = createRequire(import.meta.url);
-const { accessSync, constants, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } = require('node:fs');
-const { join } = require('node:path');
-const { fileURLToPath } = require('node:url');
-const { cachedDataVersionTag } = require('node:v8');
-// Node has this since 20.15. Before that, there is no cache.
-const { crc32 } = require('node:zlib');
+import { accessSync, constants, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { cachedDataVersionTag } from 'node:v8';
+import { crc32 } from 'node:zlib';
+import { findCacheFolder, storeInCache } from '../../loader/disk/cache.mjs';
 
 /** After this many uses, the cache has all that matters. */
 const MAX_USES = 20;
@@ -35,6 +32,7 @@ export class CodeCache {
   constructor(url, source, name) {
     this.#fileName = `${name}-${this.#tag}`;
     this.#url = url;
+    // Node has this since 20.15. Before that, there is no cache.
     this.#sourceChecksum = crc32?.(source, crc32(url));
   }
 
@@ -56,17 +54,11 @@ export class CodeCache {
   update(script, use) {
     const uses = script.cachedDataRejected ? [] : this.#uses;
     if (crc32 === undefined || uses.includes(use) || uses.length >= MAX_USES) return;
-    try {
-      const folder = findFolder(this.#url);
-      mkdirSync(folder, { recursive: true });
-      const content = Buffer.concat([Buffer.from(`${JSON.stringify([...uses, use])}\n`), script.createCachedData()]);
-      if (cachedDataVersionTag() !== this.#tag) return;
-      const checksum = Buffer.alloc(CHECKSUM_BYTES);
-      checksum.writeUInt32LE(crc32(content, this.#sourceChecksum));
-      writeAtomically(join(folder, this.#fileName), Buffer.concat([checksum, content]));
-    } catch {
-      // Without a cache, the next command only starts more slowly.
-    }
+    const content = Buffer.concat([Buffer.from(`${JSON.stringify([...uses, use])}\n`), script.createCachedData()]);
+    if (cachedDataVersionTag() !== this.#tag) return;
+    const checksum = Buffer.alloc(CHECKSUM_BYTES);
+    checksum.writeUInt32LE(crc32(content, this.#sourceChecksum));
+    storeInCache(join(findFolder(this.#url), this.#fileName), Buffer.concat([checksum, content]));
   }
 }
 
@@ -77,18 +69,6 @@ function findFolder(url) {
     accessSync(beside, constants.W_OK);
     return join(beside, 'compiled');
   } catch {
-    const caches = process.env.XDG_CACHE_HOME || join(require('node:os').homedir(), '.cache');
-    return join(caches, 'peerscope', crc32(url).toString(16));
-  }
-}
-
-/** Other commands and threads may read or write the file at the same time. @param {string} file @param {Buffer} bytes */
-function writeAtomically(file, bytes) {
-  const temporary = `${file}.${process.pid}.${require('node:worker_threads').threadId}`;
-  try {
-    writeFileSync(temporary, bytes);
-    renameSync(temporary, file);
-  } finally {
-    rmSync(temporary, { force: true });
+    return findCacheFolder(crc32(url).toString(16));
   }
 }

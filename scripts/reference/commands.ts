@@ -19,7 +19,12 @@ A path that begins with \`scenarios/\` also means the shipped file, unless your 
 
 If an output file cannot be written, for example because its folder is missing, the command says so before it runs anything.
 An output file that exists is replaced only if you confirm it, or with \`--force\`. Without a terminal, the command refuses before it
-runs. The old file stays until the new one is complete.`;
+runs.
+
+A file gets its name only when it is complete. Until then the old file stays, and the new one has a name such as \`a.csv.1234-0.part\`,
+which a kill or a full disk may leave behind. Only the journal of a hunt or a study grows under its own name.
+If the file was created or edited while the command ran, or Ctrl-C has cut the run short, the output replaces nothing, even with
+\`--force\`: it takes the next free name, such as \`a-2.csv\`, and the command says so.`;
 
 export function formatCommandsPage(): string {
   const program = createProgram(createCapturingShell([], []), () => {});

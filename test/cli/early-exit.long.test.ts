@@ -81,13 +81,9 @@ describe('a full disk', () => {
   const endOf = (text: string) => text.slice(text.lastIndexOf('\n\n') + 2);
 
   test.each([
-    [
-      'few.yaml --quiet --trace 1.txt',
-      1,
-      /^1\.txt is incomplete: no space left on the device\.\nThere is nothing in it\./,
-    ],
+    ['few.yaml --quiet --trace 1.txt', 1, /^1\.txt was not written: no space left on the device\./],
     ['few.yaml --quiet --trace 2.txt', 9, /\nIt is valid up to event \d+, at 1\S*s\./],
-    ['few.yaml --keys quit --cast 3.txt', 1, /\nThere is nothing in it\./],
+    ['few.yaml --keys quit --cast 3.txt', 1, /^3\.txt was not written: /],
     ['few.yaml --keys quit --cast 4.txt', 2, /\nIt is valid for its first 0 s\./],
   ])('is told by: %s', async (line, lines, end) => {
     fillDiskAfter(lines);
@@ -114,7 +110,7 @@ describe('a bug in Peerscope', () => {
       type: 'event',
       us: 1e6,
     });
-    expect(readdirSync(env.INIT_CWD).filter((name) => name.endsWith('.part'))).toEqual([]);
+    expect(readdirSync(env.INIT_CWD).filter((name) => /^bug.*\.part$/.test(name))).toEqual([]);
   });
 
   test.each(['few.yaml few.yaml', 'shrink few.yaml'])('is no mistake of the scenario: %s', async (line) => {

@@ -120,12 +120,13 @@ test.each(['note: Finger #1 of 3', 'ask: #1 or #2?'])(
   },
 );
 
-test('a rewrite drops what may be a real comment, and prints its whole line', async () => {
+test('a rewrite keeps what may be a real comment, and prints its whole line', async () => {
   writeFiles(folder, { 'a.recording': writeDraft(FEW).replace(/\[.*/, '\n- bookmark: A\n  note: the # of hops') });
   expect(await run('replay --rewrite a.recording')).toMatchObject({
     code: 0,
     err: expect.stringContaining('note: "the # of hops"'),
   });
+  expect(textOf('a.recording')).toContain('# of hops\n');
 });
 
 test('a draft with aligned comments is rewritten', async () => {

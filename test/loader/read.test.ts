@@ -113,8 +113,8 @@ describe('a file', () => {
   test('is named as the user wrote it if it cannot be read or written', () => {
     expect(readText('few.yaml', env)).toEqual(FEW);
     expect(messageOf(() => readText('none', env))).toBe('none: there is no such file');
-    expect(messageOf(() => writeOutput('--grades', resolveTarget('none/a.csv', env), ''))).toBe(
-      '--grades: none/a.csv cannot be written: there is no such directory',
+    expect(messageOf(() => writeOutput(resolveTarget('none/a.csv', env), ''))).toBe(
+      'none/a.csv was not written: there is no such directory.',
     );
   });
 

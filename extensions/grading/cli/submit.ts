@@ -39,7 +39,7 @@ export async function submit(recorded: LoadedRecording, options: ReplayOptions, 
   const lesson = createLesson(recording, scenario.title, plan.system);
   const progress = openingProgress(recording, loadProgress(lesson, shell.env));
   const submission = withSubmission(recording, changed, { name, notes, challenge }, progress);
-  if (place !== null) writeOutput('--submit', place, recordingText(submission));
+  if (place !== null) writeOutput(place, recordingText(submission));
   warnOfUnusedParts(options.branch ?? file, changed ?? recording, 'a submission', shell);
   const answers = gradeAnswers(lesson, progress);
   const answered = answers.filter(({ grade }) => grade !== 'none').length;

@@ -4,8 +4,10 @@
  */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
+import { evictOldest, findCacheFolder, storeInCache } from '../../../loader/disk/cache.mjs';
+import { orNull } from '../../../loader/process/errors.ts';
 import { ProgramError } from '../program.ts';
 import { writeOverlay } from './overlay.ts';
 import { findToolchain, runGo, type Target, WASM } from './toolchain.ts';
@@ -18,7 +20,8 @@ export interface Build {
 /** Without paths and version control, the same sources give the same bytes in every folder. */
 const FLAGS = ['-trimpath', '-buildvcs=false'];
 
-const MAX_CACHED_BUILDS = 20;
+/** Room for about twenty programs. */
+const MAX_CACHE_BYTES = 100_000_000;
 
 /**
  * @param path a folder, or a `.go` file.
@@ -91,38 +94,18 @@ function compile(
 
 /** Each build works on its own copy, because threads and other commands build at the same time. */
 function withCachedOutput(path: string, write: (output: string) => void): Uint8Array {
-  const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'peerscope', 'go');
+  const cache = findCacheFolder('go');
   const cached = join(cache, `${createHash('sha256').update(path).digest('hex').slice(0, 20)}.wasm`);
-  const canCache = succeeds(() => {
-    fs.mkdirSync(cache, { recursive: true });
-    fs.accessSync(cache, fs.constants.W_OK);
-  });
-  const folder = fs.mkdtempSync(join(canCache ? cache : tmpdir(), 'peerscope-build-'));
+  const folder = fs.mkdtempSync(join(tmpdir(), 'peerscope-build-'));
   const output = join(folder, 'main.wasm');
   try {
-    succeeds(() => fs.copyFileSync(cached, output));
+    orNull(() => fs.copyFileSync(cached, output));
     write(output);
     const wasm = fs.readFileSync(output);
-    if (canCache && succeeds(() => fs.renameSync(output, cached))) succeeds(() => removeOldest(cache));
+    storeInCache(cached, wasm);
+    evictOldest(cache, MAX_CACHE_BYTES);
     return wasm;
   } finally {
     fs.rmSync(folder, { recursive: true, force: true });
-  }
-}
-
-function removeOldest(cache: string): void {
-  const entries = fs.readdirSync(cache).map((name) => join(cache, name));
-  entries.sort((a, b) => fs.statSync(b).mtimeMs - fs.statSync(a).mtimeMs);
-  const isInUse = (entry: string) => !entry.endsWith('.wasm') && Date.now() - fs.statSync(entry).mtimeMs < 3_600_000;
-  for (const entry of entries.slice(MAX_CACHED_BUILDS)) if (!isInUse(entry)) fs.rmSync(entry, { recursive: true });
-}
-
-/** A build does not need the cache. */
-function succeeds(act: () => unknown): boolean {
-  try {
-    act();
-    return true;
-  } catch {
-    return false;
   }
 }

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseInteger } from '../../../cli/commands/options.ts';
 import { showDashboard } from '../../../cli/dashboard/open.ts';
-import { type IncompleteFile, incompleteLines } from '../../../cli/files/incomplete.ts';
+import { type IncompleteFile, incompleteLines, warnOfIncomplete } from '../../../cli/files/incomplete.ts';
 import { Outputs } from '../../../cli/files/outputs.ts';
 import type { OutputTarget } from '../../../cli/files/target.ts';
 import { liveReport } from '../../../cli/replay/logged-run.ts';
@@ -100,25 +100,31 @@ class LiveRun {
       () => this.play(target),
       () => network.stop(),
     ).catch((error: unknown) => {
-      this.logFile?.close('unfinished');
+      warnOfIncomplete(this.logFile?.close('unfinished') ?? null, shell);
       throw error;
     });
     const failure = await this.awaitFailure();
     const cutShort = signal === null ? 'stopped' : 'interrupted';
-    this.logFile?.close(failure !== null ? 'unfinished' : simulation.finished ? 'complete' : cutShort);
+    // With --keep, Ctrl-C is the usual end.
+    const isInterrupted = signal !== null && !options.keep;
+    const how = simulation.finished ? 'complete' : isInterrupted ? 'interrupted' : 'stopped';
+    const incomplete = this.logFile?.close(failure === null ? how : 'unfinished') ?? null;
+    if (failure !== null) warnOfIncomplete(incomplete, shell);
     if (failure instanceof LiveError) throw new InputError(failure.message);
     const report = withRunErrors(simulation, source.file, () => {
       if (failure !== null) throw failure;
       const transcript = { answers: options.results ?? 'some', only: [] };
-      return liveReport(simulation, { ...source, title: source.shows, cutShort, transcript }, options.record ?? null);
+      return liveReport(
+        simulation,
+        { ...source, title: source.shows, cutShort, transcript },
+        incomplete?.file ?? options.record ?? null,
+      );
     });
     this.printStatus([...dropLines(network), '']);
-    const incomplete = this.logFile?.incomplete ?? null;
     const warnings = [...report.warnings, ...this.warnings, ...killWarnings(network)];
     await print({ ...report, warnings }, incomplete === null ? [] : [incomplete], { ...options, tui: false }, shell);
+    if (isInterrupted) return exitAfter(signal);
     if (incomplete !== null) return EXIT.wrongInput;
-    // With --keep, Ctrl-C is the usual end.
-    if (signal !== null && !options.keep) return exitAfter(signal);
     return exitFor(report.result, !simulation.finished);
   }
 

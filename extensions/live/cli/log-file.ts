@@ -1,12 +1,14 @@
 /**
- * The file of `live --record`. Each write appends what the log has gained, so a killed command loses
- * only its last second. If the disk is full, the lines wait in memory, and each write tries again.
+ * The file of `live --record`. Each write appends what the log has gained to the part file, so a killed
+ * command loses only its last second. If the disk is full, the lines wait in memory, and each write
+ * tries again.
  */
 import { closeSync, openSync, writeSync } from 'node:fs';
 import type { IncompleteFile } from '../../../cli/files/incomplete.ts';
-import { writeRecordingFile } from '../../../cli/files/recording-file.ts';
+import { beginRecording, finishRecording, refuseRecording } from '../../../cli/files/recording-file.ts';
 import type { OutputTarget } from '../../../cli/files/target.ts';
-import { describeError } from '../../../loader/process/errors.ts';
+import { describeUnfinished } from '../../../cli/files/write.ts';
+import { describeError, describeWriteFailure } from '../../../loader/process/errors.ts';
 import { LogAppender, type Segment } from '../../../sim/recording/appended-log.ts';
 import type { Recorder } from '../../../sim/recording/recorder.ts';
 import type { EndReason, RecordingEnd } from '../../../sim/recording/recording.ts';
@@ -19,6 +21,7 @@ export class LogFile {
   private readonly target: OutputTarget;
   private readonly recorder: Recorder;
   private readonly appender: LogAppender;
+  private readonly part: string;
   private readonly descriptor: number;
   private readonly timer: NodeJS.Timeout;
   /** The entries since the last segment. */
@@ -43,8 +46,12 @@ export class LogFile {
     this.recorder = recorder;
     this.appender = new LogAppender(start);
     this.reached = start.ended;
-    writeRecordingFile(target, () => this.appender.head);
-    this.descriptor = openSync(target.file, 'a');
+    try {
+      this.part = beginRecording(target, this.appender.head);
+      this.descriptor = openSync(this.part, 'a');
+    } catch (error) {
+      throw refuseRecording(target, describeWriteFailure(error));
+    }
     this.timer = setInterval(() => {
       const before = this.incomplete?.why;
       this.append({ ended: recorder.end('unfinished') });
@@ -57,17 +64,19 @@ export class LogFile {
     this.entries.push(entry);
   }
 
-  close(how: EndReason): void {
+  /** @returns null if the target has the whole recording. */
+  close(how: EndReason): IncompleteFile | null {
     clearInterval(this.timer);
     this.append({ ended: this.recorder.end(how), trail: this.recorder.checksums });
     closeSync(this.descriptor);
+    return this.incomplete ?? finishRecording(this.part, this.target, how);
   }
 
   /** Null if the file has all segments so far. */
-  get incomplete(): IncompleteFile | null {
+  private get incomplete(): IncompleteFile | null {
     const why = this.writeProblem ?? this.sizeProblem;
     const { event, us } = this.reached;
-    return why === null ? null : { file: this.target.path, why, reached: { event, us }, toReplace: null };
+    return why === null ? null : describeUnfinished(this.target, this.part, why, { event, us });
   }
 
   private append(position: Omit<Segment, 'live'>): void {

@@ -1,11 +1,11 @@
 /** Saves a failing test as a scenario, shrinks it, and says how to open it. */
 
 import { mkdirSync } from 'node:fs';
-import { writeNew } from '../../../cli/files/write.ts';
 import { minimizeToFile, startTimeLimit } from '../../../cli/findings/minimize.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import type { Layout } from '../../../cli/text/layout.ts';
 import { nextCommand } from '../../../loader/code.ts';
+import { writeNew } from '../../../loader/disk/write.mjs';
 import { describeWriteFailure, tryOrExplain } from '../../../loader/process/errors.ts';
 import { portableJoin } from '../../../loader/process/paths.ts';
 import { resolveUserPath } from '../../../loader/process/user.ts';

@@ -2,9 +2,9 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { writeNew } from '../../../cli/files/write.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { type Layout, paragraph } from '../../../cli/text/layout.ts';
+import { writeNew } from '../../../loader/disk/write.mjs';
 import { describeWriteFailure, orNull, tryOrExplain } from '../../../loader/process/errors.ts';
 import { commandName, resolveUserPath } from '../../../loader/process/user.ts';
 import packageJson from '../../../package.json' with { type: 'json' };

@@ -58,13 +58,26 @@ export async function maelstromTest(
 
   const scenario = buildScenario(test, run.seed);
   const isValid = run.result === 'passed';
-  const file = isValid || isRealTime ? null : await saveScenario(scenario, run, test.workload, options.out, shell);
+  let isUnsaved = false;
+  /** A file that cannot be written does not take the result with it. */
+  const save = async (write: () => string | null | Promise<string>) => {
+    try {
+      return await write();
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      shell.err.write(`${escapeLine(error.message)}\n`);
+      isUnsaved = true;
+      return null;
+    }
+  };
+  const file =
+    isValid || isRealTime ? null : await save(() => saveScenario(scenario, run, test.workload, options.out, shell));
   const shrunk =
     file !== null && shrinks && isWorthShrinking(run) ? await shrinkFailure(scenario, file, options, shell) : null;
   if (shrunk !== null) print(minimumLines(shrunk, layout));
   if (file !== null) print(commandLines(file, shrunk?.out ?? null, shell, layout));
-  const recorded = isRealTime ? saveRecording(recording, test.workload, options.out, shell) : null;
-  if (isRealTime)
+  const recorded = isRealTime ? await save(() => saveRecording(recording, test.workload, options.out, shell)) : null;
+  if (isRealTime && !isUnsaved)
     print([...recordingLines(recorded, !isValid, shell, layout), ...goSourceLines(bin, given, shell, layout)]);
   if (options.json)
     printResult(shell, {
@@ -78,7 +91,7 @@ export async function maelstromTest(
       shrunk: shrunk && minimumToJson(shrunk),
       ...(isRealTime && { repeatable: false, recording: recorded }),
     });
-  if (run.limit !== undefined) return EXIT.wrongInput;
+  if (run.limit !== undefined || isUnsaved) return EXIT.wrongInput;
   return shrunk?.signal ? exitAfter(shrunk.signal) : exitFor(run.result);
 }
 

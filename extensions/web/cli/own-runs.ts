@@ -10,6 +10,7 @@ import { readRecordingBytes } from '../../../loader/read-recording.ts';
 import { shellQuote } from '../../../sim/base/escape.ts';
 import { decodeTextLossy } from '../../../sim/files/text.ts';
 import type { System } from '../../../sim/index.ts';
+import { removeComments } from '../../../sim/recording/comments.ts';
 import { looksLikeDraft, RecordingError, readRecording } from '../../../sim/recording/read.ts';
 import { formatRecordingProblem, locatePath } from '../../../sim/recording/source-location.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
@@ -62,7 +63,10 @@ function loadRecordingFile(name: string, context: SiteContext, systems: Systems)
   const text = decodeTextLossy(bytes);
   const completed = looksLikeDraft(bytes) && recordDraft(readDraft(file, bytes, context), systems, context);
   try {
-    const run = loadSiteRun(file, completed ? new TextEncoder().encode(recordingText(completed)) : bytes, systems);
+    // The digest is checked first, because the text without comments gets a new one.
+    if (!completed) readRecording(bytes, file);
+    const published = completed ? recordingText(completed) : removeComments(text);
+    const run = loadSiteRun(file, new TextEncoder().encode(published), systems);
     const next = run.lesson?.details.next?.name;
     if (next !== undefined && !folder.names.includes(posix.join(posix.dirname(name), `${next}.recording`))) {
       const what = `there is no ${next}.recording beside this lesson`;

@@ -1,12 +1,14 @@
 /** `web`: serves the site on this machine, or writes its files. */
 
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { parseInteger } from '../../../cli/commands/options.ts';
 import { EXIT, type ExitCode } from '../../../cli/shell/exit-code.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { findCode } from '../../../loader/code.ts';
+import { readChangedMs } from '../../../loader/disk/cache.mjs';
+import { readVersion, writeAll } from '../../../loader/disk/write.mjs';
 import { describeError, InputError, tryOrExplain } from '../../../loader/process/errors.ts';
 import { resolveUserPath } from '../../../loader/process/user.ts';
 import { escapeLine, escapeText } from '../../../sim/base/escape.ts';
@@ -28,8 +30,10 @@ export async function web(source: string | undefined, options: WebOptions, shell
   }
   const folder = resolveUserPath(build, shell.env);
   if (force !== true) refuseIfUsed(folder, build);
+  // Which files the site has is known only after the build.
+  const replacesUntilMs = force === true ? Date.now() + 1 : 0;
   const { files, errors } = await buildSite(source, shell);
-  tryOrExplain(`--build: ${build}`, () => write(files, folder));
+  tryOrExplain(`--build: ${build}`, () => write(files, folder, replacesUntilMs));
   shell.err.write(`${escapeLine(build)}: ${files.size} files for any web host; the first page is index.html\n`);
   // A script that publishes the site must notice a missing lesson.
   return errors.length === 0 ? EXIT.ok : EXIT.wrongInput;
@@ -62,12 +66,14 @@ function refuseIfUsed(folder: string, named: string): void {
   if (names.length > 0) throw new InputError(`--build: ${named} is not empty; --force writes there anyway`);
 }
 
-function write(files: Files, folder: string): void {
-  for (const [name, content] of files) {
-    const file = join(folder, name);
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, content);
-  }
+/** @param replacesUntilMs a file that was changed later stays, and then nothing is written. */
+function write(files: Files, folder: string, replacesUntilMs: number): void {
+  writeAll(
+    Array.from(files, ([name, content]) => {
+      const file = join(folder, name);
+      return { file, content, replaces: readChangedMs(file) < replacesUntilMs ? readVersion(file) : null };
+    }),
+  );
 }
 
 async function serveUntilSignal(files: Files, port: number, shell: Shell): Promise<ExitCode> {

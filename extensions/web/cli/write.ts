@@ -2,9 +2,10 @@
 
 import { parse } from 'node:path';
 import type { OutputTarget } from '../../../cli/files/target.ts';
-import { writeNew, writeTo } from '../../../cli/files/write.ts';
+import { writeOutput } from '../../../cli/files/write.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { listOutsideFiles } from '../../../loader/data-files.ts';
+import { writeNew } from '../../../loader/disk/write.mjs';
 import type { Source } from '../../../loader/load.ts';
 import { describeWriteFailure, tryOrExplain } from '../../../loader/process/errors.ts';
 import { portableJoin } from '../../../loader/process/paths.ts';
@@ -15,7 +16,7 @@ import { renderPage } from '../page/render.ts';
 
 export async function writePage(run: Source | LoadedRecording, target: OutputTarget, shell: Shell): Promise<void> {
   const html = await renderPage(run, shell);
-  tryOrExplain(`${target.path}: the HTML file cannot be written`, () => writeTo(target, html), describeWriteFailure);
+  writeOutput(target, html);
   announcePage(run, target.path, html, shell);
 }
 

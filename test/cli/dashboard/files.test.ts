@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { dashboardFiles, reportRecorded } from '../../../cli/dashboard/files.ts';
 import { Outputs } from '../../../cli/files/outputs.ts';
+import { resolveTarget } from '../../../cli/files/target.ts';
 import { InputError } from '../../../loader/process/errors.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
@@ -22,7 +23,13 @@ describe('a recording', () => {
     await withShell(
       (shell) => {
         const filesFor = (record?: string) =>
-          dashboardFiles(originOf(GOSSIP), record, null, new Outputs({}, {}, shell), shell);
+          dashboardFiles(
+            originOf(GOSSIP),
+            record ? resolveTarget(record, env) : null,
+            null,
+            new Outputs({}, {}, shell),
+            shell,
+          );
         expect([filesFor().recordings.record, filesFor('mine').recordings.record]).toEqual([null, 'mine']);
         const { recordings, incomplete } = filesFor();
         const file = recordings.open('old.recording', true);
@@ -46,7 +53,7 @@ describe('saving', () => {
     await inShell(async (shell) => {
       const { scenario, seed, overrides } = originOf(GOSSIP);
       const outputs = new Outputs({ 'the scenario itself': at('a.yaml') }, {}, shell);
-      const files = dashboardFiles({ scenario, seed, overrides }, undefined, null, outputs, shell);
+      const files = dashboardFiles({ scenario, seed, overrides }, null, null, outputs, shell);
       expect(files.save(at('branch.yaml'), 'one', false)).toBe(true);
       expect(files.save(at('branch.yaml'), 'two', false)).toBe(false);
       expect(readFileSync(at('branch.yaml'), 'utf8')).toBe('one');

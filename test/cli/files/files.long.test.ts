@@ -88,12 +88,13 @@ describe('a full disk', () => {
     const { code, out } = await ended(`${within(4)} ${at('ring.yaml')} --quiet ${outputs}`);
     expect(code).toBe(2);
     expect(out).toContain('ring.yaml: ');
+    const partOf = (name: string) => readdirSync(folder).find((file) => file.startsWith(`${name}.`)) ?? '';
     const goodUpTo = (name: string) =>
-      Number(new RegExp(`/${name} is incomplete: .*\\.\nIt is valid up to event (\\d+), at `).exec(out)?.[1]);
-    const lines = textOf('t').split('\n');
+      Number(new RegExp(`/${partOf(name)} is incomplete: .*\\.\nIt is valid up to event (\\d+), at `).exec(out)?.[1]);
+    const lines = textOf(partOf('t')).split('\n');
     expect(lines.at(-1)).toBe('');
     expect(JSON.parse(lines.at(-2) ?? '').n).toEqual(goodUpTo('t'));
-    expect(readRecording(readFileSync(at('r')), 'r').ended.event).toBe(goodUpTo('r'));
+    expect(readRecording(readFileSync(at(partOf('r'))), 'r').ended.event).toBe(goodUpTo('r'));
   });
 
   it('does not change the old file, and the JSON report says so', async () => {
@@ -115,6 +116,6 @@ describe('a full disk', () => {
   it('ends a cast only', async () => {
     const { code, out } = await ended(`${within(16)} ${at('ring.yaml')} --keys ${at('keys')} --cast ${at('c')}`);
     expect(code).toBe(2);
-    expect(out).toMatch(/c is incomplete: .*\.\nIt is valid for its first [\d.]+ s\.\n$/);
+    expect(out).toMatch(/c\.\d+-0\.part is incomplete: .*\.\nIt is valid for its first [\d.]+ s\.\n$/);
   });
 });

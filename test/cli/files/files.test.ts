@@ -121,7 +121,7 @@ describe('a full disk', () => {
     needs('/dev/full');
     const { code, out } = await run('few.yaml', '--quiet', '--trace', '/dev/full');
     expect(code).toBe(2);
-    expect(out).toMatch(/\n\n\/dev\/full is incomplete: no space left on the device\.\n/);
+    expect(out).toMatch(/\n\n\/dev\/full was not written: no space left on the device\.\n/);
   });
 });
 

@@ -1,10 +1,10 @@
 import fs, { closeSync, openSync, readdirSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { LineFile } from '../../../cli/files/line-file.ts';
 import { resolveTarget } from '../../../cli/files/target.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
-import { failing, messageOf, replace, writeFiles } from '../../support/cli/outside.ts';
+import { failing, replace, writeFiles } from '../../support/cli/outside.ts';
 import { needs } from '../../support/needs.ts';
 
 const root = realpathSync(temporaryFolder());
@@ -39,8 +39,6 @@ describe('a file of lines on a disk that fails', () => {
   const why = 'no space left on the device';
 
   test.each([
-    [0, '', null],
-    [2, '', null],
     [5, 'head\n', { seconds: 4 }],
     [8, 'head\n', { seconds: 4 }],
     [9, 'head\none\n', { seconds: 3 }],
@@ -48,9 +46,15 @@ describe('a file of lines on a disk that fails', () => {
   ])('with room for %i bytes ends with its last whole line', (room, text, reached) => {
     const file = fileAt(at('new'), 'head', 'one', 'another');
     fillAfter(room);
-    file.close();
-    expect(contents()).toEqual({ old: 'old', new: text });
-    expect(file.incomplete(lastLine)).toEqual({ file: at('new'), why, reached, toReplace: null });
+    expect(file.close(lastLine)).toEqual({ file: draftOf('new'), why, reached, toReplace: null });
+    expect(contents()).toEqual({ old: 'old', [basename(draftOf('new'))]: text });
+  });
+
+  test.each([0, 2])('with room for %i bytes leaves no file', (room) => {
+    const file = fileAt(at('new'), 'head', 'one');
+    fillAfter(room);
+    expect(file.close(lastLine)).toEqual({ file: at('new'), why, reached: null, toReplace: null });
+    expect(contents()).toEqual({ old: 'old' });
   });
 
   test('keeps the pieces before the error, takes no line after it, and leaves the old file', () => {
@@ -59,11 +63,11 @@ describe('a file of lines on a disk that fails', () => {
     file.writeLine(LARGE);
     replace(fs, 'writeSync', () => failing('EIO'));
     file.writeLine('more');
-    file.close();
+    const incomplete = file.close(lastLine);
     expect(readFileSync(at('old'), 'utf8')).toBe('old');
     expect(statSync(draftOf('old')).size).toEqual(LARGE.length + 6);
     const reached = { seconds: LARGE.length };
-    expect(file.incomplete(lastLine)).toEqual({ file: draftOf('old'), why, reached, toReplace: at('old') });
+    expect(incomplete).toEqual({ file: draftOf('old'), why, reached, toReplace: at('old') });
   });
 
   test('is never cut if the shell has opened it', () => {
@@ -71,7 +75,7 @@ describe('a file of lines on a disk that fails', () => {
     const descriptor = fs.openSync(at('old'), 'a');
     const file = fileAt(`/dev/fd/${descriptor}`, 'head');
     fillAfter(2);
-    file.close();
+    file.close(lastLine);
     fs.closeSync(descriptor);
     expect(contents()).toEqual({ old: 'oldhe' });
   });
@@ -84,23 +88,21 @@ describe('a file of lines on a disk that fails', () => {
       descriptor = to;
       return wait.mock.calls.length === 0 ? failing('EAGAIN')() : real(to, data, from);
     });
-    file.close();
+    expect(file.close(lastLine)).toBeNull();
     expect(() => fs.fstatSync(descriptor)).toThrow('EBADF');
     expect(contents().new).toBe('head\none\n');
-    expect(file.incomplete(lastLine)).toBeNull();
   });
 
   test('that cannot be put in place says where it is', () => {
     const file = fileAt(at('old'), 'head', 'one');
     replace(fs, 'renameSync', () => failing('EACCES'));
-    file.close();
-    expect(file.incomplete(lastLine)).toMatchObject({ file: draftOf('old'), why: 'permission denied' });
-  });
-
-  test('does not replace one that has appeared since its place was settled', () => {
-    expect(messageOf(() => new LineFile('--trace', { path: 'a', file: at('old'), holds: 'nothing' }))).toBe(
-      '--trace: a cannot be written: a file with this name exists now',
-    );
+    expect(file.close(lastLine)).toEqual({
+      file: at('old-2'),
+      why: 'permission denied',
+      reached: 'end',
+      toReplace: at('old'),
+    });
+    expect(contents()).toEqual({ old: 'old', 'old-2': 'head\none\n' });
   });
 });
 
@@ -111,21 +113,20 @@ describe('a file of lines', () => {
   const filesLike = (name: string) => readdirSync(folder).filter((file) => file.startsWith(name));
   const never = () => null;
 
-  function written(path: string, lines: readonly string[]): LineFile {
+  function written(path: string, lines: readonly string[]) {
     const file = new LineFile('--trace', resolveTarget(path, {}));
     for (const line of lines) file.writeLine(line);
-    file.close();
-    return file;
+    return file.close(never);
   }
 
   test('is new, or replaces an old one when it is complete', () => {
-    expect(written(at('new'), ['head', 'one']).incomplete(never)).toBeNull();
+    expect(written(at('new'), ['head', 'one'])).toBeNull();
     const second = new LineFile('--trace', resolveTarget(at('new'), {}));
     second.writeLine('head');
     second.writeLine('two');
     expect(textOf('new')).toBe('head\none\n');
     expect(filesLike('new').length).toBe(2);
-    second.close();
+    second.close(never);
     expect(textOf('new')).toBe('head\ntwo\n');
     expect(filesLike('new').length).toBe(1);
   });
@@ -143,8 +144,8 @@ describe('a file of lines', () => {
     const file = new LineFile('--trace', resolveTarget(at('large'), {}));
     const line = 'x'.repeat(9_999);
     for (let count = 0; count < 1_000; count++) file.writeLine(line);
-    expect(statSync(at('large')).size).toBeGreaterThan(5_000_000);
-    file.close();
+    expect(statSync(at(`large.${process.pid}-0.part`)).size).toBeGreaterThan(5_000_000);
+    file.close(never);
     expect(statSync(at('large')).size).toBe(10_000_000);
   });
 
@@ -166,7 +167,7 @@ describe('a file of lines', () => {
 
   test('on a full device says so', () => {
     needs('/dev/full');
-    expect(written('/dev/full', ['head', 'one']).incomplete(never)).toEqual({
+    expect(written('/dev/full', ['head', 'one'])).toEqual({
       ...{ file: '/dev/full', why: 'no space left on the device', reached: null, toReplace: null },
     });
   });

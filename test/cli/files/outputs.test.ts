@@ -50,7 +50,7 @@ test('an incomplete file is told with the part that is good', () => {
     { ...file, reached: { event: 1200, us: 3_000_000 }, toReplace: 'a' },
   ].map((incomplete) => incompleteLines(incomplete).join(' '));
   expect(texts).toEqual([
-    'a.part is incomplete: the disk is full. There is nothing in it.',
+    'a.part was not written: the disk is full.',
     'a.part is incomplete: the disk is full. It is valid for its first 1.5 s.',
     'a.part is incomplete: the disk is full. It is valid up to event 1,200, at 3s. a was not changed.',
   ]);

@@ -1,7 +1,7 @@
 import fs, { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { RecordingFile, replaceRecording } from '../../../cli/files/recording-file.ts';
+import { RecordingFile } from '../../../cli/files/recording-file.ts';
 import { resolveTarget } from '../../../cli/files/target.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
@@ -22,7 +22,7 @@ const contents = () => Object.fromEntries(readdirSync(folder).map((name) => [nam
 
 describe('a recording over an old file', () => {
   const recorder = new Recorder(new Simulation(planFrom(GOSSIP)), originOf(GOSSIP));
-  const overOld = () => new RecordingFile({ path: 'mine', file: at('old'), holds: 'file' }, { nowMs: () => 0 });
+  const overOld = () => new RecordingFile({ ...resolveTarget(at('old'), {}), path: 'mine' }, { nowMs: () => 0 });
   const why = 'no space left on the device';
 
   test('leaves no draft if nothing could be written', () => {
@@ -37,22 +37,28 @@ describe('a recording over an old file', () => {
     file.write(recorder.recording('unfinished'));
     replace(fs, 'writeFileSync', () => failing('ENOSPC'));
     file.attempt(recorder.recording('stopped'));
-    expect(file.incomplete).toEqual({ file: draftOf('old'), why, reached: { event: 6, us: 0 }, toReplace: 'mine' });
+    expect(file.incomplete).toEqual({
+      file: basename(draftOf('old')),
+      why,
+      reached: { event: 6, us: 0 },
+      toReplace: 'mine',
+    });
     expect(contents().old).toBe('old');
     expect(existsSync(draftOf('old'))).toBe(true);
   });
 
-  test('is no draft any more once it is complete', () => {
+  test('leaves it if the run was interrupted, and takes the next name', () => {
     const file = overOld();
-    file.write(recorder.recording('stopped'));
-    replace(fs, 'writeFileSync', () => failing('ENOSPC'));
-    file.attempt(recorder.recording('stopped'));
-    expect(file.incomplete).toEqual({ file: 'mine', why, reached: { event: 6, us: 0 }, toReplace: null });
+    file.write(recorder.recording('unfinished'));
+    expect(messageOf(() => file.write(recorder.recording('interrupted')))).toBe(
+      'mine was not replaced: the run was cut short. The output is in old-2.',
+    );
+    expect(contents()).toEqual({ old: 'old', 'old-2': expect.stringContaining('how: interrupted') });
   });
 
   test('needs a folder', () => {
-    const place = { path: 'mine', file: at('old/below'), holds: 'nothing' } as const;
-    expect(messageOf(() => replaceRecording(place, recorder.recording('stopped')))).toBe(
+    const file = new RecordingFile({ ...resolveTarget(at('old/below'), {}), path: 'mine' }, { nowMs: () => 0 });
+    expect(messageOf(() => file.write(recorder.recording('stopped')))).toBe(
       'mine: the recording cannot be written: there is no such directory',
     );
   });
@@ -76,8 +82,9 @@ describe('a recording', () => {
     const isWrittenAt = (nowMs: number) => {
       clock.nowMs = nowMs;
       file.writeIfDue(unfinished);
-      const isThere = existsSync(at('often'));
-      rmSync(at('often'), { force: true });
+      const part = at(`often.${process.pid}-0.part`);
+      const isThere = existsSync(part);
+      rmSync(part, { force: true });
       return isThere;
     };
     expect([1_999, 2_000, 3_999, 4_000].map(isWrittenAt)).toEqual([false, true, false, true]);
@@ -103,7 +110,12 @@ describe('a recording', () => {
     file.attempt(unfinished());
     const why = 'there is no such directory';
     const reached = { event: expect.any(Number), us: 0 };
-    expect(file.incomplete).toEqual({ file: at('gone/a.recording'), why, reached, toReplace: null });
+    expect(file.incomplete).toEqual({
+      file: at(`gone/a.recording.${process.pid}-0.part`),
+      why,
+      reached,
+      toReplace: null,
+    });
     expect(() => file.write(unfinished())).toThrow(
       `${at('gone/a.recording')}: the recording cannot be written: ${why}`,
     );

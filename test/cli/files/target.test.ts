@@ -21,7 +21,7 @@ test('an output may be an open file', () => {
   expect(paths.map(parseDescriptor)).toEqual([1, 2, 12, null, null]);
   const descriptor = fs.openSync(at('old'), 'a');
   const path = `/dev/fd/${descriptor}`;
-  expect(resolveTarget(path, {})).toEqual({ path, file: path, holds: 'other' });
+  expect(resolveTarget(path, {})).toMatchObject({ path, file: path, holds: 'other' });
   writeTo(resolveTarget(path, {}), ' and new');
   fs.closeSync(descriptor);
   expect(readdirSync(folder)).toEqual(['old']);

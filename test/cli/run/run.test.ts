@@ -274,8 +274,8 @@ describe('with a small scenario', () => {
       ['few.yaml --until 1s', undefined, 'stopped'],
       ['long.yaml', { name: 'SIGINT', afterTurns: 1 } as const, 'interrupted'],
     ])('of %s with the signal %j is %s', async (line, signal, how) => {
-      await outputOf(`${line} --quiet --force --record a.recording`, signal === undefined ? { env } : { env, signal });
-      expect(readRecording(readFileSync(at('a.recording')), '').ended.how).toBe(how);
+      await outputOf(`${line} --quiet --record ${how}.recording`, signal === undefined ? { env } : { env, signal });
+      expect(readRecording(readFileSync(at(`${how}.recording`)), '').ended.how).toBe(how);
     });
   });
 

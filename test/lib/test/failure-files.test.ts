@@ -38,6 +38,23 @@ test("a pass removes the file of its test, but not the user's copy", async () =>
   expect(list('copy')).toEqual(['ring-kept.yaml']);
 });
 
+test.each([
+  ['an edit', (text: string) => `${text}# My analysis.\n`, ['ring.yaml']],
+  ['a changed line', (text: string) => text.replace('unknown', 'chord'), ['ring.yaml']],
+  ['other line ends', (text: string) => text.replaceAll('\n', '\r\n'), []],
+])('after %s, the next failure and a pass leave only what the user has written', async (folder, edit, left) => {
+  const files = filesOf(`${folder}/a.ts`, 'ring');
+  await fail(files);
+  const file = join(root, folder, '__failures__/ring.yaml');
+  const edited = edit(readFileSync(file, 'utf8'));
+  writeFileSync(file, edited);
+  writeFileSync(join(root, folder, '__failures__/ring.html'), 'mine');
+  await fail(files);
+  files.remove();
+  expect(list(folder)).toEqual(['ring.html', ...left]);
+  if (left.length > 0) expect(readFileSync(file, 'utf8')).toBe(edited);
+});
+
 describe('without extensions', () => {
   const text = 'system: chord\nnodes: 2\nduration: 1s\n';
 

@@ -47,7 +47,7 @@ const RECORD = { record: 'a.recording' };
 describe('a session that records', () => {
   it('offers a free name for the file, or the one that it writes', () => {
     const { recordings, player, disk } = recording(GREETINGS);
-    const name = () => recordings.freeName('C:\\runs/ring.yml');
+    const name = () => recordings.proposeName('C:\\runs/ring.yml');
     expect(name()).toBe('ring.recording');
     expect(recordings.path).toBeNull();
     expect(recordings.isRecording).toBeNull();

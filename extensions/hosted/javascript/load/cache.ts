@@ -2,10 +2,10 @@
  * Keeps compiled files on disk, by a hash of their content. Without this cache, each command and
  * each of its threads would parse all packages of a program again.
  */
-import { createHash, randomUUID } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { evictOldest, findCacheFolder, readChangedMs, storeInCache } from '../../../../loader/disk/cache.mjs';
 import { isBundled } from '../prelude.ts';
 import { type Compiled, compile, type SourceFile } from './compile.ts';
 
@@ -21,45 +21,22 @@ export function compileWithCache(file: SourceFile): Compiled {
   if (file.text.length < MIN_CACHED_LENGTH) return compile(file);
   compilerVersion ??= readCompilerVersion();
   const key = createHash('sha256').update(compilerVersion).update(JSON.stringify(file)).digest('hex');
+  const folder = findCacheFolder('javascript');
   try {
-    return JSON.parse(readFileSync(join(findFolder(), key), 'utf8'));
+    return JSON.parse(readFileSync(join(folder, key), 'utf8'));
   } catch {
     const compiled = compile(file);
-    store(key, compiled);
+    storeInCache(join(folder, key), JSON.stringify(compiled));
+    if (!hasEvicted) evictOldest(folder, MAX_CACHE_BYTES);
+    hasEvicted = true;
     return compiled;
   }
 }
-
-const findFolder = () => join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'peerscope', 'javascript');
 
 /** The compiler is in the folder of this file, as sources or in Peerscope's bundle. Two of the sources are in the loader. */
 function readCompilerVersion(): string {
   const folder = new URL('.', import.meta.url);
   const files = readdirSync(folder).filter((name) => /\.[jt]s$/.test(name));
   if (!isBundled) files.push(...['strip-types', 'parse'].map((name) => `../../../../loader/typescript/${name}.ts`));
-  return [folder, ...files.map((name) => statSync(new URL(name, folder)).ctimeMs)].join();
-}
-
-function store(key: string, compiled: Compiled): void {
-  try {
-    const folder = findFolder();
-    mkdirSync(folder, { recursive: true });
-    // Other threads and commands may read the entry at the same time.
-    const temporary = join(folder, randomUUID());
-    writeFileSync(temporary, JSON.stringify(compiled));
-    renameSync(temporary, join(folder, key));
-    if (!hasEvicted) evictOldest(folder);
-  } catch {
-    // Without the cache, the next command only starts more slowly.
-  }
-}
-
-function evictOldest(folder: string): void {
-  hasEvicted = true;
-  const entries = readdirSync(folder).map((name) => ({ name, stats: statSync(join(folder, name)) }));
-  let bytes = 0;
-  for (const { name, stats } of entries.sort((a, b) => b.stats.mtimeMs - a.stats.mtimeMs)) {
-    bytes += stats.size;
-    if (bytes > MAX_CACHE_BYTES) rmSync(join(folder, name), { force: true });
-  }
+  return [folder, ...files.map((name) => readChangedMs(new URL(name, folder)))].join();
 }

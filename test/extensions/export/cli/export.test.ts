@@ -48,7 +48,7 @@ describe('export', () => {
   test('fails if a file is incomplete', async () => {
     needs('/dev/full');
     expect(await outputOf('export few.yaml --shiviz /dev/full', { env })).toBe(
-      '! --shiviz: /dev/full is incomplete: no space left on the device\n[exit 2]',
+      '! /dev/full was not written: no space left on the device.\n[exit 2]',
     );
   });
 

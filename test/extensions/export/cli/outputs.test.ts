@@ -11,10 +11,7 @@ test('a full disk is told', async () => {
   const env = copiedFolder({ 'few.yaml': 'system: greeters\nnodes: 2\nduration: 10s\n' });
   fillDiskAfter(2);
   const { code, err } = await sim(['export', 'few.yaml', '--shiviz', 'a.txt'], { env });
-  expect([code, err]).toEqual([
-    2,
-    expect.stringContaining('--shiviz: a.txt is incomplete: no space left on the device'),
-  ]);
+  expect([code, err]).toEqual([2, expect.stringContaining('a.txt was not written: no space left on the device')]);
 });
 
 testUnwritableOutputs(['export --perfetto', 'export --shiviz', 'export --mermaid'], sim);
