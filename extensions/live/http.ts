@@ -1,5 +1,6 @@
 /** An HTTP server with limits, which refuses requests that a web page makes. */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { isOwnHost } from '../../loader/process/host-header.ts';
 
 export const LIMITS = {
   /** Open connections of one process. Each carries at most one waiting request. */
@@ -89,14 +90,11 @@ export function isLoopback(host: string): boolean {
 }
 
 /**
- * Any web page can make a browser send requests to loopback, also under the page's own host name
- * (DNS rebinding). Older browsers reveal the page only by `Referer`. A URL that the user types into
- * the address bar passes.
+ * Any web page can make a browser send requests to loopback. Older browsers reveal the page only by
+ * `Referer`. A URL that the user types into the address bar passes.
  */
 function refuseBrowser({ headers }: IncomingMessage, ownHost: string): void {
-  const host = (headers.host ?? '').replace(/:\d+$/, '');
-  if (!isLoopback(host) && host.toLowerCase() !== ownHost.toLowerCase())
-    throw new HttpError(403, `the Host header must be ${ownHost} or localhost`);
+  if (!isOwnHost(headers.host, ownHost)) throw new HttpError(403, `the Host header must be ${ownHost} or localhost`);
   const { origin, referer, 'sec-fetch-site': site = 'none', 'sec-purpose': prefetch } = headers;
   if (site !== 'none' || (origin ?? referer ?? prefetch) !== undefined)
     throw new HttpError(403, 'requests of web pages are refused');

@@ -22,7 +22,7 @@ test('a browser gets each file with its type', async () => {
     '200 | text/css; charset=utf-8 | no-cache | the file a.css',
     '200 | application/json | no-cache | the file a.json',
     '200 | image/png | no-cache | the file a.png',
-    '200 | text/plain | no-cache | the file a.txt',
+    '200 | text/plain; charset=utf-8 | no-cache | the file a.txt',
     '404 | text/html; charset=utf-8 | no-cache | There is no such page. <a href="/">Home</a>',
   ]);
 });
@@ -66,12 +66,22 @@ describe('the server', () => {
     ['/', '200', 'text/html; charset=utf-8', 'home'],
     ['/docs/', '200', 'text/html; charset=utf-8', 'docs'],
     ['/a%20b.css?version=1', '200', 'text/css; charset=utf-8', 'style'],
-    ['/data.unknown', '200', 'text/plain', 'text'],
+    ['/data.unknown', '200', 'text/plain; charset=utf-8', 'text'],
     ['/docs', '404', 'text/html; charset=utf-8', 'There is no such page. <a href="/">Home</a>'],
     ['/100%', '400', 'text/html; charset=utf-8', 'This URL is malformed. <a href="/">Home</a>'],
     ['http://[', '400', 'text/html; charset=utf-8', 'This URL is malformed. <a href="/">Home</a>'],
   ])('answers %s', async (path, ...answer) => {
     expect(await get(path)).toEqual(answer);
+  });
+
+  test.each([
+    ['localhost:8080', '200'],
+    ['127.0.0.1', '200'],
+    ['[::1]:8080', '200'],
+    ['other.example:8080', '403'],
+  ])('answers the host %s with %s', async (host, status) => {
+    const answer = await ask(`GET / HTTP/1.0\r\nHost: ${host}\r\n\r\n`);
+    expect([answer.slice(9, 12), answer.endsWith('home')]).toEqual([status, status === '200']);
   });
 });
 
