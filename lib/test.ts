@@ -6,6 +6,8 @@
  * @module
  */
 import * as extensions from '../extensions/library.ts';
+import { toPortablePath } from '../loader/read.ts';
+import { shortenFramesWith } from '../sim/contract/stack-frames.ts';
 import type { ProtocolTypes } from '../sim/protocol.ts';
 import { errorAtCallSite } from './test/caller.ts';
 import { defineFuzzTest } from './test/fuzz.ts';
@@ -28,6 +30,8 @@ export type {
 } from './test/scenario.ts';
 export { Run, simulate } from './test/simulate.ts';
 export type { Load, Variations } from './test/variations.ts';
+
+shortenFramesWith((path) => toPortablePath(path, process.env));
 
 /**
  * Defines a test that runs the system many times. Each run has another network, other faults and

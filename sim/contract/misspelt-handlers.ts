@@ -5,7 +5,7 @@
 import type { Input } from './input.ts';
 import { isMisspelling } from './names.ts';
 import type { ProtocolTypes } from './protocol-types.ts';
-import { callerFrames, locateFunction } from './stack-frames.ts';
+import { locateFunction, userFrames } from './stack-frames.ts';
 
 type Kind = Input<ProtocolTypes>['kind'];
 type Handler = (...args: never[]) => unknown;
@@ -49,7 +49,7 @@ export function findMisspeltHandler(kind: Kind, handlers: object, unknown: reado
     isLocatedLater: true,
     locate() {
       const frames = locateFunction((probe) => meant(probe, probe, probe));
-      return frames.length > 0 ? frames : callerFrames(definition).slice(0, 1);
+      return frames.length > 0 ? frames : userFrames(definition).slice(0, 1);
     },
   };
 }

@@ -22,10 +22,16 @@ writeFiles(home, {
   'node.py': 'import json\njson.loads("no JSON")',
   'node.cjs': 'console.error(new Error("logged"));\nJSON.parse("no JSON");',
   'keys.txt': 'q\n',
+  'own.yaml': 'system: own\nnodes: 2\nduration: 10s',
+  'own.mjs': `import { defineMachine, defineSystem } from 'peerscope/protocol';
+const start = (_boot, _saved, ctx) => (ctx.setTimer({ kind: 'tick' }, 1000), {});
+export const own = defineSystem({ name: 'own', roles: { peer: defineMachine({ start, onTimer: (state) => state.a.b }) } });`,
+  'invalid.mjs': "import './missing.mjs';",
 });
 
 const OUTPUTS = '--record r.recording --trace t --page p.html --junit j --histogram h --requests r --gauges g';
 const LOCK = '~/lock.yaml --systems ~/lock.ts';
+const THROWS = '~/own.yaml --systems ~/own.mjs';
 
 /** The file's text, and what a recording has compressed. */
 function readAll(file: string): string {
@@ -38,6 +44,11 @@ test.each(
   [
     `chord-ring ${OUTPUTS} --json > report.json`,
     `${LOCK} ${OUTPUTS}`,
+    `${THROWS} ${OUTPUTS}`,
+    `hunt ${THROWS} --seeds 1 --workers 1`,
+    `shrink ${THROWS} --events 1000 --out small.yaml`,
+    `study ${THROWS} --repeat 2 --measure "messages sent" --workers 1`,
+    '~/own.yaml --systems ~/invalid.mjs --junit j',
     '~/ring.yaml --keys ~/keys.txt --cast c.cast --record r.recording',
     '~/ring.yaml ~/invalid.yaml --junit j',
     'export ~/ring.yaml --perfetto p --shiviz s --mermaid m',
