@@ -68,7 +68,7 @@ export interface ObservedEvent {
   readonly peer: Address;
   /** Sequence number of the event that caused this one; −1 for the scenario. */
   readonly cause: number;
-  /** @internal For an input that has waited: the event that ended the pause or the write, or the input before it. */
+  /** For an input that has waited: the event that ended the pause or the write, or the input before it. */
   readonly releasedBy?: number | undefined;
   /** When it was scheduled; for a message, when it was sent. */
   readonly bornUs: number;

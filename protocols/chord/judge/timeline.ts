@@ -12,7 +12,7 @@ export interface MembershipChange {
   readonly peer: Peer;
   /** True: it became a member. False: it ceased to be one. */
   readonly joined: boolean;
-  /** @internal True if it has stopped without handing over its successors. */
+  /** True if it has stopped without handing over its successors. */
   readonly crashed?: boolean;
   readonly atUs: number;
   readonly before: MembershipChange | null;

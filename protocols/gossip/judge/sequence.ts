@@ -11,7 +11,7 @@ export interface Sequence<T> {
   readonly length: number;
   readonly levels: number;
   readonly root: Node<T>;
-  /** @internal In the first `length` elements, these fields override those in the tree. */
+  /** In the first `length` elements, these fields override those in the tree. */
   readonly prefix: { readonly length: number; readonly fields: object };
 }
 

@@ -85,7 +85,7 @@ function checkAgentsInUse(world: NewsWorld): Violation | null {
   return null;
 }
 
-function findDuplicate({ duplicated = [], published, publications, tables }: JudgeState): Violation | null {
+function findDuplicate({ duplicated, published, publications, tables }: JudgeState): Violation | null {
   for (const operation of duplicated) {
     const copies = (get(published, numberKey(operation)) ?? []).flatMap((id) => get(publications, numberKey(id)) ?? []);
     const [first, second] = copies.filter(

@@ -31,7 +31,7 @@ export function findPrimary(cluster: NewsView, judged: JudgeState, world: NewsWo
   const others = [...callers.map((caller) => caller.address), ...state.databases.filter((each) => each !== address)];
   const live = others.filter((each) => world.alive(each));
   if (live.length > 1 && !live.some((each) => world.reachable(each, address))) return withFault('is isolated');
-  const hasTakenOver = address !== state.databases[0] || judged.hasNewPrimary === true;
+  const hasTakenOver = address !== state.databases[0] || judged.hasNewPrimary;
   return { address, fault: null, hasTakenOver };
 }
 
@@ -74,7 +74,7 @@ export function rateAreas({ commissions }: NewsView, judged: JudgeState, primary
     const isServing = canServe(service, primary, world);
     for (const area of service.areas) {
       if (!isServing) tones.set(area, 'wrong');
-      else if (out.has(judged.formerServices?.[area] ?? '')) tones.set(area, 'right');
+      else if (out.has(judged.formerServices[area])) tones.set(area, 'right');
     }
   }
   return tones;

@@ -6,13 +6,14 @@ import { NO_DURATIONS } from '../../common/durations.ts';
 import { NO_SEARCHES } from '../../common/searches.ts';
 import { EMPTY_TIMELINE } from '../../common/timeline.ts';
 import type { Trie } from '../../common/trie.ts';
-import type { Strandings } from '../../common/victims.ts';
+import { NO_STRANDINGS } from '../../common/victims.ts';
 
-export interface JudgeState extends Readonly<typeof EMPTY_JUDGE_STATE>, Strandings {}
+export type JudgeState = Readonly<typeof EMPTY_JUDGE_STATE>;
 
 export const EMPTY_JUDGE_STATE = {
   ...NO_RESTARTS,
   ...NO_SEARCHES,
+  ...NO_STRANDINGS,
   /** Sources are locations, keys are resource ids, holders are nodes. */
   timeline: EMPTY_TIMELINE,
   /** By node: its supernode. */
