@@ -24,9 +24,11 @@ export function faultLines({ faults, scenario }: Report, layout: ReportLayout): 
   ];
 }
 
-/** Faults that never happened, although the run reached its end. The transcript has the others. */
+/** Faults that never happened, and repeated ones without an effect. The timeline has the others. */
 export function missedFaultLines({ faults, run, scenario }: Report, layout: ReportLayout): readonly string[] {
-  const missed = run.ending === 'complete' ? faults.filter(({ struck }) => struck === 0) : [];
+  const isMissed = ({ struck, isRandom, everyUs, nothingBecause }: FaultReport) =>
+    struck === 0 || ((isRandom || everyUs !== undefined) && nothingBecause !== null);
+  const missed = run.ending === 'complete' ? faults.filter(isMissed) : [];
   return missed.flatMap((fault) => noEffectLines(fault, scenario.file, layout));
 }
 

@@ -188,6 +188,12 @@ export class RunReadings<P extends ProtocolTypes> {
     return this.engine.environment.workloads.unserved.log.items;
   }
 
+  /** @internal The requests that `unservedRequests` lacks. */
+  get unservedAfterExits(): readonly UnservedRequest[] {
+    const { unserved, issuers } = this.engine.environment.workloads;
+    return unserved.listNeverIssued(issuers);
+  }
+
   get unservedByCause(): readonly UnservedCount[] {
     return this.engine.environment.countUnserved();
   }

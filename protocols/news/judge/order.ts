@@ -1,12 +1,12 @@
 /** What "in order" means for the news cluster. */
 import type { Property, Violation } from '../../../sim/protocol.ts';
-import { requireRunning, selectProperties } from '../../common/order.ts';
+import { type NameIn, requireNoOutage, requireRunning } from '../../common/order.ts';
 import { liveIn, nameOf, violation } from '../../common/world.ts';
 import type { AssignmentRow } from '../database/statements.ts';
 import { get, has, keysOf, newsKey } from '../database/tables.ts';
 import type { NewsTypes, NewsWorld } from '../types.ts';
 import { servedBy } from './ground-truth.ts';
-import { changesDuty, changesView, PROPERTIES, touchesJudge } from './properties.ts';
+import { changesDuty, changesView, type PROPERTIES, touchesJudge } from './properties.ts';
 import { type JudgeState, numberKey } from './state.ts';
 
 export const TRANSIENT_PROPERTIES = {
@@ -20,6 +20,10 @@ export const TRANSIENT_PROPERTIES = {
     touchedBy: changesDuty,
   },
   'an agent is running': requireRunning<NewsTypes, JudgeState>('agent', (_world, { agentsUp }) => agentsUp > 0),
+  'every service responds': requireNoOutage<NewsTypes, JudgeState>(
+    'The database can commit, and no request to a live service waits for a paused or partitioned server.',
+    ({ stalls }) => stalls,
+  ),
   'routes up to date': {
     description: 'Each live agent routes each existing area to the service that the database has for it.',
     source: 'liveness: eventually true after the last fault',
@@ -47,15 +51,16 @@ export const TRANSIENT_PROPERTIES = {
   },
 } satisfies Record<string, Property<NewsTypes, JudgeState>>;
 
-export const IN_ORDER = selectProperties({ ...PROPERTIES, ...TRANSIENT_PROPERTIES }, [
+export const IN_ORDER: readonly NameIn<typeof PROPERTIES, typeof TRANSIENT_PROPERTIES>[] = [
   'a primary is running',
   'an agent is running',
   'every area is served',
+  'every service responds',
   'routes up to date',
   'no replica overloaded',
   'no client keeps a dead agent',
   'each publication stored once',
-]);
+];
 
 function checkRoutes(world: NewsWorld, judgeState: JudgeState): Violation | null {
   const isOutdated = ({ area, commission }: AssignmentRow) =>
