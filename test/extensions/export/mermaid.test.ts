@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { mermaidDiagram } from '../../../extensions/export/mermaid.ts';
-import type { Timeline } from '../../../extensions/export/timeline.ts';
+import { DiagramWriter, mermaidDiagram } from '../../../extensions/export/mermaid.ts';
+import { filterTimeline, type Timeline, TimelineWriter } from '../../../extensions/export/timeline.ts';
 import { indices } from '../../../sim/base/collections.ts';
-import { SECOND } from '../../../sim/index.ts';
+import { SECOND, Simulation } from '../../../sim/index.ts';
+import { StepRecorder } from '../../../sim/steps/recorder.ts';
+import { loadText } from '../../support/load-text.ts';
 import { EMPTY, operationAt, played, playedBy, QUIET, STUCK_LOOKUP } from './timelines.ts';
 
 const { simulation: ten } = played(`nodes: 10, ${QUIET}`);
@@ -51,6 +53,23 @@ describe('a diagram', () => {
     expect(many.leftOut).toBe(2);
   });
 });
+
+test.each([[[]], [['greeter-1', 'greeter-2']]])(
+  'the beginning of a long run gives its whole diagram, for %j',
+  (names) => {
+    const { plan } = loadText(
+      '{ system: greeters, nodes: 4, duration: 3m, workload: { greet: 50/s }, faults: { at: 1s, crash: greeter-3 } }',
+    );
+    const [whole, beginning] = [new TimelineWriter(0), new DiagramWriter(0, names)];
+    const simulation = new Simulation(plan, { observer: new StepRecorder(whole, beginning) });
+    simulation.runUntil(plan.durationUs);
+    const select = (timeline: Timeline) => (names.length === 0 ? timeline : filterTimeline(timeline, new Set([1, 2])));
+    expect(mermaidDiagram(select(beginning), simulation, beginning.laterRows)).toEqual(
+      mermaidDiagram(select(whole), simulation),
+    );
+    expect(beginning.steps.length).toBeLessThan(whole.steps.length / 2);
+  },
+);
 
 /** A line as Mermaid reads it. */
 const decode = (line: string) =>
