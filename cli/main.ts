@@ -3,6 +3,7 @@
 import * as extensions from '../extensions/index.ts';
 import { isMemoryScarce, onOutOfMemory } from '../loader/process/memory.ts';
 import { reportError, runProgram } from './program.ts';
+import { EXIT } from './shell/exit-code.ts';
 import { processShell } from './shell/shell.ts';
 import { optimizeFully, restoreV8, tuneV8, tuneV8For } from './shell/v8.ts';
 
@@ -36,6 +37,8 @@ setTimeout(() => process.stdout.write('', () => process.stderr.write('', () => p
 
 /** The message comes last, after a dashboard has given the terminal back. */
 function end(error: unknown): never {
+  // The command has said what is wrong. This is the same error, or follows from it.
+  if (process.exitCode === EXIT.wrongInput) process.exit();
   process.once('exit', () => {
     process.exitCode = reportError(error, shell);
   });
