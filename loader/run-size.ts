@@ -2,6 +2,7 @@
 
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
+import { leavesOf } from '../sim/base/collections.ts';
 import { type Plan, Simulation } from '../sim/index.ts';
 import type { SizeCheck } from '../sim/scenario/load.ts';
 import { orNull } from './process/errors.ts';
@@ -10,6 +11,8 @@ import { limitBytes, memoryHint, sizeText } from './process/memory.ts';
 
 /** The sizes of the two runs that are measured. */
 const [SMALL, LARGER] = [250, 1_500];
+/** Numbers in `config` may count processes or files, and multiply each other. Those up to this one do no harm. */
+const SMALL_COUNT = 100;
 /** If each node may use this much, measuring is not worth its time. */
 const PLENTY_BYTES = 64 * 1024;
 
@@ -30,9 +33,11 @@ export const fitsInMemory: SizeCheck = (nodes, planWith) => {
 };
 
 /** Whether the start of a run surely fits. Without `nodes` and `participants`, only the system knows its size. */
-export function isSmall({ nodes, participants }: Plan): boolean {
+export function isSmall({ nodes, participants, written }: Plan): boolean {
   const size = (nodes ?? 0) + participants.length;
-  return size > 0 && size <= LARGER;
+  const counts = leavesOf([written?.config, written?.participants]).filter((value) => typeof value === 'number');
+  const product = counts.filter((count) => count > SMALL_COUNT).reduce((a, b) => a * b, 1);
+  return size > 0 && size <= LARGER && product <= LARGER;
 }
 
 /**

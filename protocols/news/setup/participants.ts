@@ -6,6 +6,7 @@ import { z } from 'zod';
 import { type ConfigureSetup, type Participant, SetupError, settings } from '../../../sim/protocol.ts';
 import { checkAddresses, parseHost, zEndpoint } from '../../common/endpoints.ts';
 import { filterByRole } from '../../common/participants.ts';
+import { checkStartSize } from '../../common/start-size.ts';
 
 /** The name of an area. Keys of the database's tables begin with it and a `|`. */
 export const zArea = z
@@ -147,6 +148,7 @@ function planUsers(
   const named = filterByRole(participants, 'client');
   if (named.length > 0) return namedUsers(set, areas, named);
   const count = set.users ?? nodes ?? 20;
+  checkStartSize('subscriptions', 'subscriptions', count, Math.min(set.subscriptions ?? 0, areas.length));
   const administrators = set.administrators ?? 1;
   if (administrators > count) throw new SetupError(`administrators: ${administrators} is more than users: ${count}`);
   return times(count, (i) => ({
@@ -185,7 +187,9 @@ function chooseSubscriptions(areas: readonly string[], first: number, count: num
 }
 
 function planServices(set: DeploymentSettings, named: readonly Participant[]): ServicePlacement[] {
-  return planPlacements('services', named, set.services, 2).map(({ name, host }, i) => {
+  const services = planPlacements('services', named, set.services, 2);
+  checkStartSize('replicas', 'replicas', services.length, set.replicas);
+  return services.map(({ name, host }, i) => {
     const { replicas = set.replicas } = (named[i]?.settings ?? {}) as z.output<typeof PARTICIPANTS.node>;
     const hosts = typeof replicas === 'number' ? times(replicas, () => host) : replicas;
     return { name, host, replicas: hosts.map((own, n) => ({ name: replicaName(name, n + 1), host: own })) };

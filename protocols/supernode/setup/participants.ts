@@ -13,6 +13,7 @@ import {
   zAddress,
   zFiles,
 } from '../../common/participants.ts';
+import { checkStartSize } from '../../common/start-size.ts';
 import { GUEST, type NodePlacement, type Placement } from '../locations.ts';
 import { fileNames } from '../resources.ts';
 
@@ -69,6 +70,7 @@ export function deploy(
     checkCatalogueSize('filesPerNode', chosen.filesPerNode, catalogue);
   const named = { supernode: namedSites(participants, 'supernode'), node: namedSites(participants, 'node') };
   const count = named.node.length || (size ?? NODES);
+  checkStartSize('filesPerNode', 'files', count, chosen.filesPerNode);
   if (named.supernode.length > 0 && (chosen.supernodes ?? named.supernode.length) !== named.supernode.length) {
     throw new SetupError(
       `supernodes: ${chosen.supernodes}, expected ${named.supernode.length}, as many as participants with \`role: supernode\``,

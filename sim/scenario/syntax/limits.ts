@@ -5,6 +5,8 @@
 import { CST, Lexer } from 'yaml';
 
 export const MAX_YAML_NODES = 100_000;
+/** An alias of a long text is one value, but whatever prints or compares the scenario gets the text each time. */
+export const MAX_EXPANDED_MIB = 16;
 export const MAX_DEPTH = 48;
 export const TOO_DEEP = `nested deeper than ${MAX_DEPTH} levels`;
 

@@ -4,11 +4,12 @@
  * memory.
  */
 import { isAlias, isMap, isScalar, isSeq, type Pair, type YAMLError, type YAMLMap } from 'yaml';
+import { sumOf } from '../../base/collections.ts';
 import type { Problems } from '../errors/problem.ts';
 import { isTooLong } from '../language/bounds.ts';
 import { findSyntaxCause } from './cause.ts';
 import { createLocator, parseYaml, TWICE } from './document.ts';
-import { MAX_DEPTH, MAX_YAML_NODES, TOO_DEEP } from './limits.ts';
+import { MAX_DEPTH, MAX_EXPANDED_MIB, MAX_YAML_NODES, TOO_DEEP } from './limits.ts';
 import {
   listTree,
   type MapEntry,
@@ -76,6 +77,13 @@ function describeYamlError(error: YAMLError): string {
   }
 }
 
+/** The length of all keys and values. */
+function countCharacters(tree: Tree): number {
+  if (tree.kind === 'scalar') return String(tree.value).length;
+  if (tree.kind === 'list') return sumOf(tree.items, countCharacters);
+  return sumOf([...tree.entries], ([key, entry]) => key.length + countCharacters(entry.tree));
+}
+
 const CORE_TAGS = new Set(
   ['str', 'int', 'float', 'bool', 'null', 'map', 'seq'].map((name) => `tag:yaml.org,2002:${name}`),
 );
@@ -83,6 +91,7 @@ const CORE_TAGS = new Set(
 class Converter {
   failed = false;
   private nodes = 0;
+  private aliasedCharacters = 0;
   /** The tree of each anchor; null while its own node is being converted. */
   private readonly anchors = new Map<string, Tree | null>();
   private readonly locate: Locate;
@@ -151,7 +160,11 @@ class Converter {
     if (tree === undefined) return this.refuse(source, path, `there is no &${name} before this`);
     if (tree === null) return this.refuse(source, path, `*${name} is inside its own anchor`);
     if (depth + tree.height - 1 > MAX_DEPTH) return this.refuse(source, path, TOO_DEEP);
-    return this.count(tree.size, source, path) ? { ...tree, source } : scalarTree(source, null);
+    if (!this.count(tree.size, source, path)) return scalarTree(source, null);
+    this.aliasedCharacters += countCharacters(tree);
+    if (this.aliasedCharacters > MAX_EXPANDED_MIB * 1024 * 1024)
+      return this.refuse(source, path, `its aliases expand to more than ${MAX_EXPANDED_MIB} MiB of text`);
+    return { ...tree, source };
   }
 
   private count(nodes: number, source: ValueSource, path: Path): boolean {

@@ -32,6 +32,12 @@ test('a text may have 100,000 values, including those of its aliases', () => {
   expect(problemIn(withMore(1_000))).toMatch(/with its aliases expanded the scenario has more than 100000 values$/);
 });
 
+test('aliases may expand to 16 MiB of text', () => {
+  const withAliases = (count: number) => `[ &a ${'x'.repeat(64 * 1024)}, ${'*a, '.repeat(count)} ]`;
+  expect(problemIn(withAliases(256))).toBeNull();
+  expect(problemIn(withAliases(257))).toMatch(/its aliases expand to more than 16 MiB of text$/);
+});
+
 mistakesIn('YAML itself', [
   ['a key twice', 'seed: 1\nseed: 2', '5:1 duplicate key in this map'],
   ['a key twice in two spellings', 'config: { 1: a, "1": b }', '4:17 config.1: duplicate key in this map'],
