@@ -8,6 +8,7 @@ import { describeHit } from '../../sim/report/faults.ts';
 import type { Fact, FactOf, StepReader } from '../../sim/steps/recorder.ts';
 import { factText, nameOf, textContextOf, valueText } from '../../sim/steps/text.ts';
 import type { Shell } from '../shell/shell.ts';
+import { pad, widthOf } from '../text/layout.ts';
 
 interface Line {
   readonly timeUs: number;
@@ -53,7 +54,7 @@ export class NoteLog implements StepReader {
     for (const { timeUs, name, text, isCause } of this.lines) {
       if (!isCause && this.only.length > 0 && !this.only.includes(name)) continue;
       const time = formatDuration(timeUs).padStart(9);
-      this.shell.out.write(`${time}  ${name.padEnd(this.widest ?? 0)}  ${escapeLine(text)}\n`);
+      this.shell.out.write(`${time}  ${pad(name, this.widest ?? 0, 'left')}  ${escapeLine(text)}\n`);
     }
     this.lines = [];
   }
@@ -81,7 +82,7 @@ export class NoteLog implements StepReader {
     }
     let widest = 0;
     for (let address = 0; address < world.size; address++)
-      widest = Math.max(widest, world.process(address).name.length);
+      widest = Math.max(widest, widthOf(world.process(address).name));
     return widest;
   }
 }

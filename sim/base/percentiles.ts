@@ -13,3 +13,8 @@ export const PERCENTILES = {
 } as const;
 
 export type Percentile = keyof typeof PERCENTILES;
+
+/** A percentile of values in ascending order, by nearest rank; `NaN` if there are none. */
+export function percentile(sorted: ArrayLike<number>, name: Percentile): number {
+  return sorted[Math.ceil((sorted.length * PERCENTILES[name]) / 1000) - 1] ?? Number.NaN;
+}

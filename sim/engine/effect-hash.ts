@@ -1,7 +1,8 @@
 /** Hashes of the effects of a step, which a live log compares. None covers notes or tags. */
+
+import { hashText } from '../base/hash.ts';
 import type { Effect } from '../contract/effect.ts';
 import type { Kinded } from '../contract/protocol-types.ts';
-import { hashText } from './fingerprint.ts';
 
 /** Covers messages, timers, saved data and results, so it suits only the code that made it. */
 export function hashEffects(effects: readonly Effect[]): number {

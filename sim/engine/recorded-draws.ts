@@ -8,11 +8,11 @@
  */
 
 import { firstIndex } from '../base/collections.ts';
+import { hashText } from '../base/hash.ts';
 import type { Address, Kinded } from '../contract/protocol-types.ts';
 import type { Stream, StreamState } from '../random/stream.ts';
 import type { Action } from '../scenario/plan.ts';
 import type { Engine } from './engine.ts';
-import { hashText } from './fingerprint.ts';
 
 export interface RecordedPacket {
   readonly from: Address;

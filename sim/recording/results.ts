@@ -4,9 +4,11 @@
  * Later code may add a field to a result, or reword a failure, and still give the same run. So a
  * recording lists the fields that it has seen, a replay hashes only those, and both skip wording.
  */
+
+import { hashText } from '../base/hash.ts';
 import type { Kinded } from '../contract/protocol-types.ts';
 import type { OperationRecord } from '../contract/world.ts';
-import { Fingerprint, hashText } from '../engine/fingerprint.ts';
+import { Fingerprint } from '../engine/fingerprint.ts';
 
 /** The names of fields, by the path of their object: `{ 'lookup.found.owner': 'address id' }`. */
 export type ResultFields = Readonly<Record<string, string>>;

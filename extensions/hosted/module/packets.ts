@@ -2,10 +2,11 @@
  * Sends what the sockets of a module write. TCP keeps no message boundaries: the writes of one step
  * are joined, and then split at seeded places, so that bugs in framing show.
  */
+
+import { hashText } from '../../../sim/base/hash.ts';
 import type { Context } from '../../../sim/contract/machine.ts';
 import type { ProtocolTypes } from '../../../sim/contract/protocol-types.ts';
 import type { SocketPacket, TcpSegment } from '../../../sim/contract/sockets.ts';
-import { hashText } from '../../../sim/engine/fingerprint.ts';
 import { isBroadcast, isLoopback, isMulticast, toAddress } from './ip.ts';
 import type { ModuleOutput } from './lines.ts';
 

@@ -1,5 +1,5 @@
 /** An immutable map of strings as plain data. A write copies one bucket, and not all entries. */
-import { hashText } from '../../../sim/engine/fingerprint.ts';
+import { hashText } from '../../../sim/base/hash.ts';
 
 export type Table<Value> = Readonly<Record<number, Readonly<Record<string, Value>>>>;
 

@@ -3,9 +3,10 @@
  * contents, in which a variable of a user's module shows first.
  */
 import { withoutCycles } from '../../base/cycles.ts';
+import { hashText } from '../../base/hash.ts';
 import type { Effect } from '../../contract/effect.ts';
 import { toCanonicalJson } from '../../engine/effect-hash.ts';
-import { Fingerprint, hashText } from '../../engine/fingerprint.ts';
+import { Fingerprint } from '../../engine/fingerprint.ts';
 import { ChecksumRecorder, type Checksums } from '../../recording/checksums.ts';
 import { MAX_LOCKSTEP_CHECKSUMS } from './lockstep.ts';
 

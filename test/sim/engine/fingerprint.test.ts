@@ -1,6 +1,6 @@
 /** The fingerprints of the shipped scenarios pin its bits; these tests say what it covers. */
 import { describe, expect, test } from 'vitest';
-import { Fingerprint, hashText } from '../../../sim/engine/fingerprint.ts';
+import { Fingerprint } from '../../../sim/engine/fingerprint.ts';
 import { at, does, MS, runToEnd } from '../../support/engine/scripted-runs.ts';
 import { doing } from '../../support/engine/scripted-system.ts';
 
@@ -24,9 +24,5 @@ describe('the fingerprint', () => {
     const fingerprint = new Fingerprint();
     fingerprint.restore({ high: 1, low: -1 });
     expect(fingerprint.text).toBe('00000001ffffffff');
-  });
-
-  test('hashes texts with FNV-1a', () => {
-    expect(['', 'a', 'foobar'].map((text) => hashText(text) >>> 0)).toEqual([0x811c9dc5, 0xe40c292c, 0xbf9cf968]);
   });
 });

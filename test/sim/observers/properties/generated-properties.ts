@@ -1,6 +1,6 @@
 /** Properties that read anything in any order, for variants of `randomSystem`. */
 import fc from 'fast-check';
-import { hashText } from '../../../../sim/engine/fingerprint.ts';
+import { hashText } from '../../../../sim/base/hash.ts';
 import type { Machine, System, World } from '../../../../sim/index.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: the shape depends on the style
