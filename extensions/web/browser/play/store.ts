@@ -60,7 +60,11 @@ export class PlayStore {
   start(): () => void {
     this.worker = new WorkerClient(this.session.workerUrl);
     this.injections = this.session.getSnapshot().page?.injections ?? [];
-    this.startPreview();
+    const { play, challenge } = this.state;
+    const isSubmission = this.session.getSnapshot().submission !== null;
+    // A URL may name a challenge without its start, and would then show a false verdict.
+    if (challenge === null || isSubmission || keepsTo(challenge, play, this.run.overrides)) this.startPreview();
+    else this.restart(challenge.start);
     const unsubscribe = this.session.subscribe(() => this.followPicture());
     return () => {
       unsubscribe();
@@ -192,6 +196,17 @@ export class PlayStore {
     this.state = { ...this.state, ...changes };
     for (const listener of this.listeners) listener();
   }
+}
+
+/** Whether the controls that the challenge locks are at its start. */
+function keepsTo({ start, move }: Challenge, play: Play, overrides: readonly string[]): boolean {
+  const [given, expected] = [overrides, resetControls(overrides, play, start)].map((each) => {
+    let locked = each;
+    for (const [index, { name }] of play.controls.entries())
+      if (move.includes(name)) locked = moveControl(locked, play, index, 0);
+    return JSON.stringify(locked.toSorted());
+  });
+  return given === expected;
 }
 
 function restartRun(run: RunData, { seed, overrides }: Playable): RunData {

@@ -122,9 +122,9 @@ describe.skipIf(executablePath === undefined)('play', () => {
   it.runIf(isFull)('a challenge on a phone has its verdict below the controls, and no English in Spanish', async () => {
     const phone = await newTab(browser, { viewport: { width: 390, height: 844 } }, LOCAL);
     const { page } = phone;
-    await page.goto(`${address}/scenarios/play/chord.html?lang=es`);
-    await page.getByLabel('Reto', { exact: true }).selectOption('Sobrevivir al churn');
-    await page.locator('.verdict li').waitFor();
+    await page.goto(`${address}/scenarios/play/chord.html?lang=es&challenge=Survive+churn`);
+    // The scenario's own churn would meet the goal.
+    await page.locator('.verdict li.wrong').waitFor();
     const [sliders, verdict] = [
       await page.locator('.sliders').boundingBox(),
       await page.locator('.verdict').boundingBox(),
