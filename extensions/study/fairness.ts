@@ -163,10 +163,10 @@ function describeGroups(labels: readonly string[], values: readonly unknown[]): 
   return groups.map((group) => group.map((index) => `"${labels[index]}"`).join(', ')).join(' versus ');
 }
 
-/** JSON with sorted keys, and without locations and spellings in the scenario. */
+/** JSON with sorted keys, and without locations in the scenario. */
 function serialize(data: unknown): string {
   return JSON.stringify(data, (key, value) => {
-    if (key === 'place' || key === 'isAmbiguousJoin') return undefined;
+    if (key === 'place') return undefined;
     if (value instanceof Uint32Array) return value.join();
     const isMap = typeof value === 'object' && value !== null && !Array.isArray(value);
     return isMap ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;

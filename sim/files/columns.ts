@@ -1,7 +1,7 @@
 /** Finds the header of a table, and columns by their names. */
 import { nameKey } from './names.ts';
 import { isNumber } from './numbers.ts';
-import { listSome, type Notes, type Row, refuse } from './reading.ts';
+import { listSome, type Row, refuse } from './reading.ts';
 import { countFilled, MAX_TITLE_ROWS, type Table, widthOf } from './table.ts';
 
 /** A table without its titles. */
@@ -93,16 +93,15 @@ export function checkWidths({ header, rows }: Body): void {
 export const isUnnamed = (name = '') => /^(|Unnamed: \d+)$/.test(name);
 
 /**
- * Nothing says that a column without a name is unimportant, so a reader that skips one warns.
+ * Nothing says that a column without a name is unimportant, so no reader skips one on its own.
  * @param used the indices of the columns that are read.
  * @param roles the keys of `columns` for them. A scenario that has them all skips the rest on purpose.
  */
-export function warnOfUnnamedColumns(
+export function checkUnnamedColumns(
   body: Body,
   used: readonly number[],
   roles: readonly string[],
   { columns = {} }: { readonly columns?: object | undefined },
-  notes: Notes,
 ): void {
   if (roles.every((role) => role in columns)) return;
   const first = hasRowNumbers(body) ? 1 : 0;
@@ -110,13 +109,17 @@ export function warnOfUnnamedColumns(
     text !== '' && cell >= first && !used.includes(cell) && isUnnamed(body.header?.cells[cell]);
   const row = body.rows.find(({ cells }) => cells.some(isSkipped));
   if (row === undefined) return;
-  const skipped = row.cells.flatMap((text, cell) => (isSkipped(text, cell) ? String(cell + 1) : []));
-  const what =
-    skipped.length === 1
-      ? `Column ${skipped[0]} has no name, and is`
-      : `Columns ${listSome(skipped)} have no names, and are`;
-  const setting = roles.map((role, index) => `${role}: ${used[index] + 1}`).join(', ');
-  notes.warn(`${what} not read (first in line ${row.line}). If that is right, \`columns: { ${setting} }\` says so.`);
+  const cell = row.cells.findIndex(isSkipped);
+  const chosen = { ...Object.fromEntries(roles.map((role, index) => [role, used[index] + 1])), ...columns };
+  const choices = Object.entries(chosen).map(([role, column]) => `${role}: ${column}`);
+  refuse({
+    row,
+    cell,
+    found: `"${row.cells[cell]}" in column ${cell + 1}, which has no name`,
+    expected: 'to know which columns are read',
+    setting: `\`columns: { ${choices.join(', ')} }\``,
+    literal: { columns: chosen },
+  });
 }
 
 /** Below a header that begins with a plain word, such as `from to`, the numbers may be data. */

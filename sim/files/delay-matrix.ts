@@ -51,7 +51,6 @@ export class DelayMatrix {
   /** For measurements: a pair without data gets the median of the row. */
   fillWithMedians(nameOf: (host: number) => string, notes: Notes): void {
     const { missing } = this.mirror();
-    this.warnOfZeros(nameOf, notes);
     const medians = new Map<number, number>();
     for (const host of new Set(missing.flat())) {
       const known = this.rowOf(host).filter((us, to) => to !== host && us >= 0);
@@ -63,26 +62,6 @@ export class DelayMatrix {
       this.set(b, a, medians.get(b) as number);
     }
     if (missing.length > 0) notes.add(`${counted(missing.length, 'pair')} without data: the median of the row`);
-  }
-
-  /** Some data sets have 0 for a failed measurement, or in the half that they leave out. */
-  private warnOfZeros(nameOf: (host: number) => string, notes: Notes): void {
-    const { size, valuesUs } = this;
-    const zeros = { above: 0, below: 0 };
-    let first: string | undefined;
-    for (let at = valuesUs.indexOf(0); at >= 0; at = valuesUs.indexOf(0, at + 1)) {
-      const [from, to] = [Math.floor(at / size), at % size];
-      if (from === to) continue;
-      zeros[from < to ? 'above' : 'below']++;
-      first ??= `from ${nameOf(from)} to ${nameOf(to)}`;
-    }
-    if (first === undefined) return;
-    const half = (size * (size - 1)) / 2;
-    notes.warn(
-      size > 2 && (zeros.above === half) !== (zeros.below === half)
-        ? 'All delays on one side of its diagonal are 0. Empty cells would get the delay of the other direction.'
-        : `${counted(zeros.above + zeros.below, 'delay')} of 0, first ${first}. Write NA if a measurement is missing.`,
-    );
   }
 
   /**

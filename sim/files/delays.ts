@@ -10,7 +10,7 @@ import { readLinkDelays } from './link-delays.ts';
 import { layOutMatrix } from './matrix.ts';
 import { isWord, NumberParser } from './numbers.ts';
 import type { DelayOptions } from './options.ts';
-import { Notes, refuse } from './reading.ts';
+import { Notes, type Row, refuse } from './reading.ts';
 import { type Table, widthOf } from './table.ts';
 
 export interface Delays {
@@ -22,7 +22,6 @@ export interface Delays {
   readonly names: readonly (readonly string[])[];
   /** For the report: `490 hosts; a matrix; one way in ms`. */
   readonly form: string;
-  readonly warnings: readonly string[];
 }
 
 /** @throws DataFileError */
@@ -30,7 +29,7 @@ export function parseDelays(text: string, options: DelayOptions = {}): Delays {
   const notes = new Notes();
   const { matrix, names, summary } = readAnyForm(text, options, notes);
   const delaysUs = new Uint32Array(matrix.valuesUs.map(Math.round));
-  return { size: matrix.size, delaysUs, names, form: notes.after(summary), warnings: notes.warnings };
+  return { size: matrix.size, delaysUs, names, form: notes.after(summary) };
 }
 
 function readAnyForm(text: string, options: DelayOptions, notes: Notes) {
@@ -69,7 +68,7 @@ function withMixedSeparators(table: Table): Table {
 
 function readMatrix(table: Table, grid: Grid, options: DelayOptions, notes: Notes) {
   const { header, rows, start, corner, unitBehind } = grid;
-  const { size, names, isHalf, hostsOf } = layOutMatrix(grid, table.separator, options.diagonal, notes);
+  const { size, names, isHalf, hostsOf } = layOutMatrix(grid, table.separator, options, notes);
   const matrix = new DelayMatrix(size);
   const numbers = new NumberParser(
     () => rows.flatMap(({ cells }) => cells.slice(start)),
@@ -82,25 +81,31 @@ function readMatrix(table: Table, grid: Grid, options: DelayOptions, notes: Note
     numbers,
     { name, header, cell: 0, above: table.lines.slice(0, rows[0].line - 1) },
     options,
-    notes,
   );
   for (const [index, row] of rows.entries()) {
     for (let cell = start, end = widthOf(row); cell < end; cell++) {
       const [from, to] = hostsOf(index, cell - start);
-      const us = from === to && /^x$/i.test(row.cells[cell]) ? 0 : cells.readUs(row, cell);
+      const us = from === to && /^x$/i.test(row.cells[cell]) ? 0 : cells.readUs(row, cell, from === to);
       if (us >= 0) matrix.set(from, to, us);
     }
   }
+  cells.checkZeros();
   if (header !== undefined) notes.add(`header in line ${header.line}`);
   notes.add(cells.describe());
   matrix.fillWithMedians((host) => names[0]?.[host] || `host ${host + 1}`, notes);
-  warnOfLargeDiagonal(matrix, notes);
+  if (options.form === undefined) checkDiagonal(matrix, rows[0]);
   return { matrix, names, summary: `${counted(size, 'host')}; ${isHalf ? 'half a matrix' : 'a matrix'}` };
 }
 
-function warnOfLargeDiagonal(matrix: DelayMatrix, notes: Notes): void {
+function checkDiagonal(matrix: DelayMatrix, row: Row): void {
   const hosts = Array.from({ length: matrix.size }, (_, host) => host);
   const isFarFromItself = (host: number) => matrix.rowOf(host).some((us) => us < matrix.get(host, host));
-  if (2 * hosts.filter(isFarFromItself).length > hosts.length)
-    notes.warn('Most hosts are closer to another host than to themselves, so it may not be a matrix of delays.');
+  if (2 * hosts.filter(isFarFromItself).length <= hosts.length) return;
+  refuse({
+    row,
+    found: 'a matrix in which most hosts are closer to another host than to themselves',
+    expected: 'delays, whose diagonal is small',
+    setting: '`form: matrix` or `form: links`',
+    literal: { form: 'matrix' },
+  });
 }

@@ -1,14 +1,15 @@
 /** Tables with a link or a measured pair in each line: SNAP, Gephi, pandas, R, NetworkX, CAIDA. */
 import { counted } from '../base/format.ts';
-import { type Body, checkWidths, findColumn, HEADER_SETTING, isUnnamed, warnOfUnnamedColumns } from './columns.ts';
+import { type Body, checkUnnamedColumns, checkWidths, findColumn, HEADER_SETTING, isUnnamed } from './columns.ts';
 import { FROM_NAMES, findPairOfNames, splitEdgeList, TO_NAMES } from './edge-header.ts';
 import { Attributes, DELAY_NAMES, type Edge, type Edges } from './edges.ts';
+import { EXACT_NAMES } from './names.ts';
 import { isNumber, isWord } from './numbers.ts';
 import type { DelayOptions } from './options.ts';
 import { type Notes, type Row, refuse } from './reading.ts';
 import { type Table, widthOf } from './table.ts';
 
-type Options = Pick<DelayOptions, 'header' | 'columns'>;
+type Options = Pick<DelayOptions, 'header' | 'columns' | 'exact-names'>;
 
 export function parseEdgeList(table: Table, options: Options, notes: Notes): Edges {
   const body = isKing(table) ? splitKing(table) : splitEdgeList(table, options);
@@ -20,8 +21,8 @@ export function parseEdgeList(table: Table, options: Options, notes: Notes): Edg
   const ends = findEnds(body, options);
   const names = (header?.cells ?? []).map((name, index) => (ends.includes(index) || isUnnamed(name) ? '' : name));
   const edges = readEdges(table, rows, ends, names);
-  warnOfStrayLine(edges, notes);
-  if (header === undefined && options.header === undefined) warnOfCounts(edges, notes);
+  if (!options['exact-names']) checkStrayLine(edges, ends);
+  if (header === undefined && options.header === undefined) checkCounts(edges);
   const found = { format: 'an edge list', nodes: [], edges, attributes: names };
   if (rows.every(endsWithBraces)) return { ...found, ...readBraces(edges), list: { table, header, third: -1 } };
   if (header === undefined && options.columns === undefined) {
@@ -47,7 +48,7 @@ function checkUnnamedRows(rows: readonly Row[]): void {
   // Lines of different lengths may list neighbours, of which a choice of columns would keep only one.
   const haveSameLength = rows.every((row) => row.cells.length === rows[0].cells.length);
   const setting = haveSameLength ? { setting: COLUMNS } : {};
-  for (const row of rows) checkUnnamedColumns(row, setting);
+  for (const row of rows) checkUnnamedRow(row, setting);
 }
 
 /** The index of the only column beside the two nodes, or -1. */
@@ -59,16 +60,27 @@ function findThirdColumn({ header, rows }: Body, ends: readonly number[]): numbe
 }
 
 /** @param delay the index of the column with the delays, if they are read. */
-export function warnOfUnreadColumns(
-  { list, edges }: Edges,
-  delay: number | null,
-  options: Options,
-  notes: Notes,
-): void {
+export function checkUnreadColumns({ list, edges }: Edges, delay: number | null, options: Options): void {
   if (list?.ends === undefined) return;
   const body = { header: list.header, rows: edges.map(({ row }) => row) };
+  const isWeighted = delay === null && body.header === undefined && options.columns === undefined;
+  if (isWeighted && !mayListNeighbours(body.rows)) return;
   const used = delay === null ? list.ends : [...list.ends, delay];
-  warnOfUnnamedColumns(body, used, ['from', 'to', 'delay'].slice(0, used.length), options, notes);
+  checkUnnamedColumns(body, used, ['from', 'to', 'delay'].slice(0, used.length), options);
+}
+
+/**
+ * `2 1 3` is a link with a weight, or a node with two neighbours. In a list of neighbours, each node
+ * has one line, and the third numbers are nodes too: they occur as such, or continue their numbering.
+ */
+function mayListNeighbours(rows: readonly Row[]): boolean {
+  const lines = rows.map(({ cells }) => cells.filter((cell) => cell !== ''));
+  const isDistinct = (names: readonly string[]) => new Set(names).size === names.length;
+  if (!isDistinct(lines.map(([node]) => node)) || !lines.every(isDistinct)) return false;
+  const nodes = new Set(lines.flatMap((names) => names.slice(0, 2)));
+  const all = [...new Set(lines.flat())];
+  const numbers = all.map(Number).sort((a, b) => a - b);
+  return all.length === nodes.size || numbers.every((number, index) => number === numbers[0] + index);
 }
 
 const IS_DIRECTED = new Map([
@@ -110,25 +122,26 @@ function readNode(row: Row, cell: number): string {
   return /^\d+(\.0+|(\.\d+)?e\+\d+)$/i.test(name) ? String(Number(name)) : name;
 }
 
-function checkUnnamedColumns(row: Row, hint: { readonly setting?: string }): void {
+function checkUnnamedRow(row: Row, hint: { readonly setting?: string }): void {
   const found = `${counted(widthOf(row), 'column')} without names`;
   if (widthOf(row) > 3) refuse({ row, cell: 3, found, expected: 'two nodes, and at most a delay', ...hint });
   if (isWord(row.cells[2])) refuse({ row, cell: 2, expected: 'a delay after two nodes', setting: COLUMNS });
 }
 
-function warnOfStrayLine(edges: Edges['edges'], notes: Notes): void {
+/** One word among numbered nodes may be a footer, or a missing value. */
+function checkStrayLine(edges: Edges['edges'], ends: readonly number[]): void {
   const [stray, other] = edges.filter(({ from, to }) => !isNumber(from) || !isNumber(to));
-  if (stray !== undefined && other === undefined && edges.length > 2)
-    notes.warn(`Line ${stray.row.line} is read as a link, although the nodes of all other links are numbers.`);
+  if (stray === undefined || other !== undefined || edges.length <= 2) return;
+  const cell = ends[isNumber(stray.from) ? 1 : 0];
+  refuse({ row: stray.row, cell, expected: 'a number, as for the nodes of all other links', ...EXACT_NAMES });
 }
 
 /** Many files begin with the numbers of their nodes and links, which look like a link. */
-function warnOfCounts([first, ...others]: Edges['edges'], notes: Notes): void {
+function checkCounts([first, ...others]: Edges['edges']): void {
   if (widthOf(first.row) !== 2 || others.length < 2 || Number(first.to) !== others.length) return;
-  if (new Set(others.flatMap(({ from, to }) => [from, to])).size <= Number(first.from))
-    notes.warn(
-      `Line ${first.row.line} is read as a link, but may count the nodes and links; ${HEADER_SETTING} decides.`,
-    );
+  if (!(new Set(others.flatMap(({ from, to }) => [from, to])).size <= Number(first.from))) return;
+  const found = 'a line that may be a link, or count the nodes and links';
+  refuse({ row: first.row, found, expected: 'to know which', setting: HEADER_SETTING, literal: { header: false } });
 }
 
 /** `provider|customer|-1`: the third column is a relationship, not a delay. */

@@ -15,11 +15,16 @@ export interface Edge {
   readonly row: Row;
 }
 
+export interface DeclaredNode {
+  readonly id: string;
+  readonly row: Row;
+}
+
 export interface Edges {
   /** For the report: `GML`. */
   readonly format: string;
   /** Those that the file declares, in order. Edges may name others. */
-  readonly nodes: readonly string[];
+  readonly nodes: readonly DeclaredNode[];
   /** A second name for each declared node; '' if it has none. */
   readonly labels?: readonly string[];
   readonly edges: readonly Edge[];

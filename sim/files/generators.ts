@@ -3,6 +3,8 @@ import type { Edges } from './edges.ts';
 import { type Row, refuse } from './reading.ts';
 import { type Table, widthOf } from './table.ts';
 
+const toNode = (row: Row) => ({ id: row.cells[0], row });
+
 /** After `Edges:`, each line has a number, two nodes, a length, a delay, and last `U` or `D`. */
 export function parseBrite(text: string): Edges {
   const sections = { Nodes: [] as Row[], Edges: [] as Row[] };
@@ -21,7 +23,7 @@ export function parseBrite(text: string): Edges {
   });
   return {
     format: 'BRITE',
-    nodes: sections.Nodes.map(({ cells }) => cells[0]),
+    nodes: sections.Nodes.map(toNode),
     edges,
     attributes: ['length', 'delay'],
   };
@@ -49,7 +51,7 @@ export function parseInet({ rows: [counts, ...rows] }: Table): Edges {
   }
   return {
     format: 'Inet',
-    nodes: rows.slice(0, size).map(({ cells }) => cells[0]),
+    nodes: rows.slice(0, size).map(toNode),
     edges: rows.slice(size).map((row) => {
       if (widthOf(row) < 2) refuse({ row, cell: 1, expected: 'the second node of a link' });
       return { from: row.cells[0], to: row.cells[1], isDirected: false, row };

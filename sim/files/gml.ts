@@ -1,4 +1,5 @@
 /** GML: keys with values, and lists of them in brackets (Himsolt, 1997). */
+import { decodeHTMLStrict } from 'entities/decode';
 import { Attributes, createLocator, type Edges, MAX_NESTING } from './edges.ts';
 import { type Row, refuse } from './reading.ts';
 
@@ -36,7 +37,7 @@ export function parseGml(text: string): Edges {
     });
   return {
     format: 'GML',
-    nodes: nodes.map((node) => required(node, 'id')),
+    nodes: nodes.map((node) => ({ id: required(node, 'id'), row: locate(node.offset) })),
     labels: nodes.map((node) => findValue(node, 'name') ?? findValue(node, 'label') ?? ''),
     edges,
     attributes: attributes.names,
@@ -69,12 +70,9 @@ function parseLists(text: string, locate: (offset: number) => Row): readonly Lis
   return open[0].lists;
 }
 
-/** NetworkX writes `é` as `&#233;`. */
+/** GML has the entities of HTML: `é` is `&eacute;`, or `&#233;` as NetworkX writes it. */
 function unquote(token: string): string {
-  return token
-    .replaceAll('"', '')
-    .replace(/&#(\d{1,6});/g, (_, code) => String.fromCodePoint(Number(code)))
-    .normalize('NFC');
+  return decodeHTMLStrict(token.replaceAll('"', '')).normalize('NFC');
 }
 
 function findValue({ values }: List, wanted: string): string | undefined {

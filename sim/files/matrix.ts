@@ -5,8 +5,9 @@
 import { indices } from '../base/collections.ts';
 import { counted } from '../base/format.ts';
 import { type Grid, sharesNames } from './grid.ts';
-import { findNames } from './names.ts';
+import { EXACT_NAMES, findNames } from './names.ts';
 import { estimate } from './numbers.ts';
+import type { DelayOptions } from './options.ts';
 import { listSome, type Notes, type Row, refuse } from './reading.ts';
 import type { Separator } from './separator.ts';
 import { widthOf } from './table.ts';
@@ -24,19 +25,27 @@ export interface Layout {
 /** `upper` has its values in their columns; in `shifted`, each row begins at the diagonal. */
 type Shape = 'square' | 'lower' | 'upper' | 'shifted';
 
-export function layOutMatrix(grid: Grid, separator: Separator, diagonal: boolean | undefined, notes: Notes): Layout {
+export function layOutMatrix(grid: Grid, separator: Separator, options: DelayOptions, notes: Notes): Layout {
   if (grid.rows.length === 0) refuse({ row: grid.header, found: 'no numbers', expected: 'a row for each host' });
   const shape = detectShape(grid);
-  if (sharesNames(grid)) return layOutByNames(grid, shape, separator, notes);
+  if (sharesNames(grid)) return layOutByNames(grid, shape, separator, options, notes);
   const { rows, rowNames, columnNames } = grid;
   if (shape === 'square') checkLengths(grid, rows.length, separator, `the file has ${counted(rows.length, 'row')}`);
-  const extra = shape === 'square' || (diagonal ?? hasDiagonal(grid, shape, notes)) ? 0 : 1;
+  const extra = shape === 'square' || (options.diagonal ?? hasDiagonal(grid, shape)) ? 0 : 1;
   const size = rows.length + extra;
   if (shape !== 'square') notes.add(extra === 0 ? 'with its diagonal' : 'without a diagonal');
   const padded = extra === 0 ? rowNames : padRowNames(rowNames, shape);
   const names = [padded, columnNames].filter(({ length }) => length === size && size > 1);
-  if (names.length === 2 && names.every((list) => !list.every((name) => /^V?\d+$/.test(name))))
-    notes.warn('Its rows and columns have different names. The first row is taken for the first column, and so on.');
+  const hasOtherNames = names.length === 2 && names.every((list) => !list.every((name) => /^V?\d+$/.test(name)));
+  if (hasOtherNames && !options['rest-in-order'])
+    refuse({
+      row: grid.header,
+      cell: grid.header?.cells.indexOf(columnNames[0]) ?? 0,
+      found: 'columns that have other names than the rows',
+      expected: 'the same hosts, unless the first row is the first column, and so on',
+      setting: '`rest-in-order: true`',
+      literal: { 'rest-in-order': true },
+    });
   return {
     size,
     names,
@@ -77,7 +86,7 @@ function checkLengths({ rows, start }: Grid, size: number, separator: Separator,
 }
 
 /** A host is much closer to itself than to any other host. */
-function hasDiagonal({ rows, start, columnNames }: Grid, shape: Shape, notes: Notes): boolean {
+function hasDiagonal({ rows, start, columnNames }: Grid, shape: Shape): boolean {
   const edgeOf = (row: number) => (shape === 'shifted' ? 0 : row);
   const valuesOf = (row: Row) => row.cells.slice(start, widthOf(row)).map((cell) => (cell === '' ? 0 : estimate(cell)));
   const edge = rows.map((row, index) => valuesOf(row)[edgeOf(index)]);
@@ -90,19 +99,22 @@ function hasDiagonal({ rows, start, columnNames }: Grid, shape: Shape, notes: No
     );
   const isNamed = columnNames.length === rows.length;
   if (isNamed && isSmaller(1)) return true;
-  const setting = '`diagonal: true` or `diagonal: false`';
   const alone = shape === 'lower' ? 0 : rows.length - 1;
   const neighbour = valuesOf(rows[shape === 'lower' ? 1 : alone - 1]).filter((value) => value > 0);
   const isLikeDiagonal = isSmaller(2) && 2 * edge[alone] < Math.max(...neighbour);
-  if (isLikeDiagonal || edge.includes(0) || edge[alone] <= 0) {
-    const found = `half a matrix of ${rows.length} hosts with its diagonal, or of ${rows.length + 1} without it`;
-    refuse({ row: rows[alone], cell: start + edgeOf(alone), found, expected: 'to know which', setting });
-  }
-  if (isSmaller(1) && rows.length > 2) notes.warn(`Its smallest numbers may be a diagonal; ${setting} decides.`);
-  return false;
+  const isDoubtful = isLikeDiagonal || edge.includes(0) || edge[alone] <= 0 || (isSmaller(1) && rows.length > 2);
+  if (!isDoubtful) return false;
+  return refuse({
+    row: rows[alone],
+    cell: start + edgeOf(alone),
+    found: `half a matrix of ${rows.length} hosts with its diagonal, or of ${rows.length + 1} without it`,
+    expected: 'to know which',
+    setting: '`diagonal: true` or `diagonal: false`',
+    literal: { diagonal: false },
+  });
 }
 
-function layOutByNames(grid: Grid, shape: Shape, separator: Separator, notes: Notes): Layout {
+function layOutByNames(grid: Grid, shape: Shape, separator: Separator, options: DelayOptions, notes: Notes): Layout {
   const { rows, start, header, rowNames, columnNames } = grid;
   checkNames(rowNames, (index) => ({ row: rows[index], cell: 0 }));
   checkNames(columnNames, (index) => ({ row: header, cell: header?.cells.lastIndexOf(columnNames[index]) ?? 0 }));
@@ -123,8 +135,17 @@ function layOutByNames(grid: Grid, shape: Shape, separator: Separator, notes: No
   const onlyRows = indices(rows.length).flatMap((row) => (rowOfColumn.includes(row) ? [] : [rowNames[row]]));
   // The first host of a lower half has only a column.
   const names = rowOfColumn[0] < 0 && isHalf ? [...onlyColumns, ...rowNames] : [...rowNames, ...onlyColumns];
-  if (!isHalf && onlyRows.length > 0) notes.warn(`These hosts have a row, but no column: ${listSome(onlyRows)}.`);
-  if (!isHalf && onlyColumns.length > 0) notes.warn(`These hosts have a column, but no row: ${listSome(onlyColumns)}.`);
+  // Only if both sides have a name of their own, one may be a typo of the other.
+  if (!isHalf && onlyRows.length > 0 && onlyColumns.length > 0 && !options['exact-names'])
+    refuse({
+      row: rows[rowNames.indexOf(onlyRows[0])],
+      cell: 0,
+      found: `no column for ${listSome(onlyRows)}, and no row for ${listSome(onlyColumns)}`,
+      expected: 'the same names, unless these are different hosts',
+      ...EXACT_NAMES,
+    });
+  if (!isHalf && onlyRows.length > 0) notes.add(`no column for ${listSome(onlyRows)}`);
+  if (!isHalf && onlyColumns.length > 0) notes.add(`no row for ${listSome(onlyColumns)}`);
   const [fromHosts, toHosts] = [findNames(rowNames, names), findNames(columnNames, names)];
   return {
     size: names.length,

@@ -1,6 +1,6 @@
 /** Compares the names in a file with each other, and with those of a run. */
 import { groupBy, indices } from '../base/collections.ts';
-import type { Notes } from './reading.ts';
+import { type Row, refuse } from './reading.ts';
 
 /**
  * The same for all spellings of one name. R, for example, writes the columns `us-east-1` and `7`
@@ -37,11 +37,22 @@ export function fillInOrder(found: readonly number[]): readonly number[] {
   return found.map((index) => (index >= 0 ? index : unused[next++]));
 }
 
-/** `Ana` and `ana` in one file stay two names, but one of them may be a typo. */
-export function warnOfSimilarNames(names: readonly string[], notes: Notes): void {
+export const EXACT_NAMES = { setting: '`exact-names: true`', literal: { 'exact-names': true } } as const;
+
+/** `Ana` and `ana` in one file may be two names, or one with a typo. @param rowOf the first row with a name. */
+export function checkSimilarNames(names: readonly string[], rowOf: (name: string) => Row): void {
   const groups = groupBy(names, (name) => nameKey(name).replace(/-$/, ''));
   const similar = [...groups.values()].find(({ length }) => length > 1);
-  if (similar !== undefined) notes.warn(`"${similar[0]}" and "${similar[1]}" are read as two names.`);
+  if (similar === undefined) return;
+  const [first, second] = similar;
+  const row = rowOf(second);
+  refuse({
+    row,
+    cell: row.cells.indexOf(second),
+    found: `"${second}", and "${first}" in line ${rowOf(first).line}`,
+    expected: 'one spelling, unless these are two names',
+    ...EXACT_NAMES,
+  });
 }
 
 /** The label of a row or column that a spreadsheet has computed from the others. */

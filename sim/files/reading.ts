@@ -3,6 +3,7 @@
  * are possible, they refuse, show the line, and name the setting that decides. Otherwise they note
  * how they have read the file, for the report.
  */
+import type { FileOptions } from './options.ts';
 
 /** A line of a file, with the values in it. */
 export interface Row {
@@ -17,12 +18,14 @@ export interface Refusal {
   /** Missing if the cause is the file as a whole. */
   readonly row?: Row | undefined;
   /** The index of the wrong cell in the row. */
-  readonly cell?: number;
+  readonly cell?: number | undefined;
   /** By default the content of that cell. */
   readonly found?: string;
   readonly expected: string;
   /** The settings that choose a reading, as the subject of "decides". */
   readonly setting?: string;
+  /** The settings that take the file as it stands, if it has such a reading. */
+  readonly literal?: FileOptions;
 }
 
 export class DataFileError extends Error {
@@ -43,15 +46,9 @@ export function refuse(refusal: Refusal): never {
 export class Notes {
   /** The parts of the file's line in the report. */
   readonly parts: string[] = [];
-  /** Sentences about what the user may not have meant. */
-  readonly warnings: string[] = [];
 
   add(part: string): void {
     this.parts.push(part);
-  }
-
-  warn(sentence: string): void {
-    if (!this.warnings.includes(sentence)) this.warnings.push(sentence);
   }
 
   /** The line for the report. */

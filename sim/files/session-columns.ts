@@ -12,14 +12,15 @@ import { counted } from '../base/format.ts';
 import {
   type Body,
   belowHeader,
+  checkUnnamedColumns,
   checkWidths,
   findColumn,
   findHeader,
   hasColumn,
   type NameTests,
-  warnOfUnnamedColumns,
   withoutTitles,
 } from './columns.ts';
+import { isDate } from './dates.ts';
 import { wordsOf } from './names.ts';
 import type { SessionOptions } from './options.ts';
 import { type Notes, type Row, refuse } from './reading.ts';
@@ -99,13 +100,7 @@ export function findSessions(table: Table, options: SessionOptions, notes: Notes
       setting: COLUMNS,
     });
   }
-  warnOfUnnamedColumns(
-    body,
-    [name, up, down],
-    ['participant', 'up', duration < 0 ? 'down' : 'duration'],
-    options,
-    notes,
-  );
+  checkUnnamedColumns(body, [name, up, down], ['participant', 'up', duration < 0 ? 'down' : 'duration'], options);
   const sessions = keepSessions(body, notes).map((row) => ({ row, name, up, down }));
   // Editors remove tabs at the end of a line.
   const short = table.separator === '\t' ? undefined : sessions.find(({ row }) => row.cells.length <= down);
@@ -130,9 +125,10 @@ function splitHeader(table: Table, options: SessionOptions): Body {
   const known = findSessionHeader(table, options);
   if (known !== null) return known;
   if (header === true || table.hasRule) return belowHeader(rows, table);
-  // Each session has a time, and each time begins with a digit.
+  // Each session has a time.
   const first = rows.findIndex(
-    ({ cells }) => cells.slice(1).some((cell) => /^[+-]?[.,]?\d/.test(cell)) || /[\s,]\d/.test(cells[0]),
+    ({ cells }) =>
+      cells.slice(1).some((cell) => /^[+-]?[.,]?\d/.test(cell) || isDate(cell)) || /[\s,]\d/.test(cells[0]),
   );
   const above = rows[first - 1];
   const isHeader =

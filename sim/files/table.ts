@@ -5,6 +5,7 @@
  */
 // @ts-expect-error: the package has no types.
 import { dsvFormat } from 'd3-dsv';
+import { isMarked, sampleData, withoutComments } from './comments.ts';
 import { isSummary } from './names.ts';
 import { isNumber } from './numbers.ts';
 import type { GraphOptions } from './options.ts';
@@ -27,15 +28,17 @@ export interface Table {
 /** Titles may precede the header. */
 export const MAX_TITLE_ROWS = 20;
 
-export function parseTable(text: string, options: Pick<GraphOptions, 'separator'>, notes: Notes): Table {
+export function parseTable(text: string, options: Pick<GraphOptions, 'separator' | 'comments'>, notes: Notes): Table {
   const lines = text.split('\n');
-  const contents = lines.map(withoutComment);
+  const visible = lines.map((line) => line.replace(/[\r\u200b\ufeff]/g, ''));
   // Excel writes and reads this line.
   const [, declared] = /^"?sep=([\t;|, ])/i.exec(lines[0]) ?? [];
-  if (declared !== undefined) contents[0] = '';
-  const hasRule = keepRuledTable(contents, lines);
+  if (declared !== undefined) visible[0] = '';
   const stated = options.separator === undefined ? (declared as Separator) : SEPARATORS[options.separator];
-  const separator = stated ?? (hasRule ? '|' : detectSeparator(contents));
+  const detect = () => detectSeparator(sampleData(visible, options.comments).filter((line) => !isRule(line)));
+  const separator = stated ?? (findRulesBelowCells(visible).length > 0 ? '|' : detect());
+  const contents = withoutComments(visible, separator, options.comments, (line) => splitCells(line, separator));
+  const hasRule = keepRuledTable(contents, lines);
   const rows = withoutTotals(withUnitsInHeader(withoutMargin(splitRows(contents, lines, separator))), notes);
   if (rows.length === 0) refuse({ found: 'no rows', expected: 'a table' });
   const comments = lines.slice(0, rows[0].line - 1).flatMap((line, index) => {
@@ -67,33 +70,23 @@ export function columnOf({ text, cells }: Pick<Row, 'text' | 'cells'>, cell: num
 
 // --- Lines ---
 
-/** A spreadsheet puts a comment in quotes if it has a comma. `#N/A` and `#REF!` are its errors. */
-const COMMENT_LINE = /^\s*(?:#(?!N\/A|[A-Z/0]+[!?])|%|\/\/|"# |```)/;
-/** Not the `#` in `peer#1`, `Server #1`, or in a cell with a colour. */
-const QUOTED_OR_COMMENT = /"[^"]*"|(?:(?<=[\s\d])#(?!\S)|(?<=[^,;|] )#(?!\d|N\/A)).*/g;
-
-/** Digits and Latin letters as East Asian keyboards type them. */
-const FULL_WIDTH = /[\uff0d\uff0e\uff10-\uff19\uff21-\uff3a\uff41-\uff5a]/g;
-
-function withoutComment(line: string): string {
-  const visible = line.replace(/[\r\u200b\ufeff]/g, '').replace(FULL_WIDTH, (letter) => letter.normalize('NFKC'));
-  if (COMMENT_LINE.test(visible)) return '';
-  return visible.includes('#') ? visible.replace(QUOTED_OR_COMMENT, (part) => (part[0] === '#' ? '' : part)) : visible;
-}
-
 const isRule = (line: string) => /^[\s|+:=-]+$/.test(line) && /---|===|:-|-:|\|-+\|/.test(line);
+
+function findRulesBelowCells(lines: readonly string[]): readonly number[] {
+  const hasCells = (line = '') => line.includes('|') && !isMarked(line);
+  return lines.flatMap((line, index) => (hasCells(lines[index - 1]) && isRule(line) ? [index] : []));
+}
 
 /**
  * Of Markdown, and of what database shells print, keeps the table and clears the text around it.
  * @returns whether there is such a table with a header.
  */
 function keepRuledTable(contents: string[], lines: readonly string[]): boolean {
-  const rules = contents.flatMap((line, index) => (isRule(line) ? [index] : []));
-  const [first, ...others] = rules.filter((index) => contents[index - 1]?.includes('|'));
+  const [first, ...others] = findRulesBelowCells(contents);
   const second = others.find((index) => !/^\s*\+/.test(contents[index]));
   if (second !== undefined)
     refuse({ row: { line: second, text: lines[second - 1], cells: [] }, found: 'a second table', expected: 'one' });
-  for (const index of rules) contents[index] = '';
+  for (const [index, line] of contents.entries()) if (isRule(line)) contents[index] = '';
   if (first === undefined) return false;
   for (const [index, line] of contents.entries()) {
     const inside = line.replace(/^\s*\|(.*)\|\s*$/, '$1');
@@ -117,12 +110,21 @@ function splitRows(contents: readonly string[], lines: readonly string[], separa
       record += ` ${lines[index]}`;
     }
     const cells = splitCells(record, separator);
+    if (FULL_WIDTH_DIGIT.test(record)) checkDigits({ ...place, cells });
     if (cells.some((cell) => cell !== '')) rows.push({ ...place, cells });
   }
   return rows;
 }
 
 const MAX_LINES_IN_CELL = 100;
+
+const FULL_WIDTH_DIGIT = /[\uff10-\uff19]/;
+
+/** Such a number would pass for a name, and its row for a header. */
+function checkDigits(row: Row): void {
+  const cell = row.cells.findIndex((text) => FULL_WIDTH_DIGIT.test(text) && isNumber(text.normalize('NFKC')));
+  if (cell >= 0) refuse({ row, cell, expected: 'a number in ASCII digits, not in full-width ones' });
+}
 
 // --- Cells ---
 

@@ -11,6 +11,7 @@ import type { RecordedBranch, RecordedEntry, Recording } from '../recording/reco
 import { parseYaml } from '../scenario/syntax/document.ts';
 import { isRawMap } from '../scenario/syntax/raw.ts';
 import { FIRST_WITH_RANDOM_PHASE, isFormerPhase, withFormerPhase } from './former-phase.ts';
+import { FIRST_WITHOUT_GUESSES, withFormerReadings } from './former-readings.ts';
 import { isEarlier } from './releases.ts';
 import { migrateSettingPath } from './scenario.ts';
 
@@ -29,6 +30,7 @@ const MIGRATIONS: readonly Migration[] = [
   { before: '0.21.0', apply: withServiceOverrides },
   { before: '0.21.0', apply: withTodaysEntries },
   { before: '0.21.0', apply: withoutRoomForJoins },
+  { before: FIRST_WITHOUT_GUESSES, apply: withFormerReadings },
 ];
 
 /** Drops `lesson.replaces`, which only hid another lesson from lists. The schema would refuse it. */

@@ -4,6 +4,7 @@ import type { Recording, RecordingOrigin } from '../recording/recording.ts';
 import { shortProblemText } from '../scenario/errors/problem.ts';
 import { type LoadOptions, type LoadResult, loadScenario, parseRawScenario } from '../scenario/load.ts';
 import { withFormerPhase } from './former-phase.ts';
+import { withFormerReadings } from './former-readings.ts';
 import { LENIENT, needsLenience } from './lenient-run.ts';
 import { withRequestIndexes } from './live-log.ts';
 import { isEarlier } from './releases.ts';
@@ -18,7 +19,9 @@ interface Opened<T> {
 }
 
 export function loadStoredScenario<T extends Stored>(given: T, options: Options): Opened<T> {
-  const { stored: read, loaded } = loadWithoutRefusedFiles(withFormerPhase(given, options.systems), options);
+  // A recording was migrated when it was read.
+  const migrated = isRecording(given) ? given : withFormerReadings(given);
+  const { stored: read, loaded } = loadWithoutRefusedFiles(withFormerPhase(migrated, options.systems), options);
   if (!loaded.ok) return { stored: read, loaded };
   const stored = read.live === undefined ? read : { ...read, live: withRequestIndexes(read.live, loaded.plan) };
   if (!isRecording(stored) || !needsLenience(stored, loaded.plan)) return { stored, loaded };
@@ -29,7 +32,7 @@ export function loadStoredScenario<T extends Stored>(given: T, options: Options)
 const isRecording = (stored: Stored): stored is Recording => 'ended' in stored;
 
 /**
- * An earlier release may have guessed at a data file that has two readings. No guess is repeated: an override
+ * The first releases accepted data files for which no setting gives their reading. Then an override
  * removes the setting that names the file, and `earlier` says so. The scenario's text keeps the file.
  */
 function loadWithoutRefusedFiles<T extends Stored>(stored: T, options: Options): Opened<T> {

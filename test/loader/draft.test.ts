@@ -96,14 +96,14 @@ test.each([
   ['replay a.recording', 'a.yaml:4:13', ''],
   ['replay --rewrite a.recording', 'a.recording:8:15', inline(`${FEW}title: Peer #1`)],
   ['a.yaml', 'a.yaml:4:13', ''],
-])('%s warns of a title that is cut, at %s', async (command, location, more) => {
+])('%s refuses a title that is cut, at %s', async (command, location, more) => {
   writeDraft(`${FEW}title: Peer #1\n`, undefined, more);
   const { code, err } = await run(command);
-  expect(code).toBe(0);
-  expect(err).toMatch(new RegExp(`warning: ${location}: .*"Peer #1"`, 's'));
+  expect(code).toBe(2);
+  expect(err).toMatch(new RegExp(`${location}: .*"Peer #1"`, 's'));
 });
 
-test('--set warns of a title that is cut', async () => {
+test('--set refuses a title that is cut', async () => {
   writeDraft(FEW);
   expect((await sim(['a.yaml', '--set', 'title=Peer #1'], { env })).err).toMatch(/--set title: .*"Peer #1"/s);
 });

@@ -3,7 +3,6 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { Shell } from '../../../cli/shell/shell.ts';
-import { warnOfChangedTexts } from '../../../loader/changed-texts.ts';
 import { chooseScenario } from '../../../loader/find.ts';
 import { loadSource, type Source } from '../../../loader/load.ts';
 import { InputError } from '../../../loader/process/errors.ts';
@@ -14,6 +13,7 @@ import { findStudyQuestion, isScenarioText } from '../../../sim/scenario/detect-
 import { Problems } from '../../../sim/scenario/errors/problem.ts';
 import { withSyntaxHints } from '../../../sim/scenario/errors/syntax-hints.ts';
 import { formatProblems } from '../../../sim/scenario/load.ts';
+import { findChangedTexts } from '../../../sim/scenario/syntax/prose.ts';
 import { toRawValue, treeFromRaw } from '../../../sim/scenario/syntax/tree.ts';
 import { treeFromYaml } from '../../../sim/scenario/syntax/yaml.ts';
 import { toOverride } from '../cell-plan.ts';
@@ -49,7 +49,8 @@ export async function loadStudy(request: StudyRequest, shell: Shell): Promise<Lo
   const root = written === null ? null : withOptions(written, request);
   const settings = root === null ? null : parseStudySettings(root, problems);
   if (root === null || settings === null) throw stop();
-  warnOfChangedTexts(text, file, [], shell);
+  for (const problem of findChangedTexts(text, file)) problems.add(problem);
+  if (!problems.none) throw stop();
   const sources: (Source & ScenarioEntry)[] = [];
   for (const entry of listScenarios(settings)) {
     const nextToStudy = join(dirname(file), entry.file);

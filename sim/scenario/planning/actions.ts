@@ -47,9 +47,7 @@ export function planActions(entry: ActionSettings, path: Path, system: System, d
     return { actions: [], faultRates: described.map((fault) => ({ ...times, ...fault })) };
   }
   const timing = planSingleTime(entry, path, draft);
-  const isAmbiguousJoin = typeof entry.join === 'number' && entry.join > 1 && draft.has(['config', 'ids']);
-  const spelling = isAmbiguousJoin && { isAmbiguousJoin };
-  return { actions: described.map((action) => ({ ...timing, ...spelling, ...action })), faultRates: [] };
+  return { actions: described.map((action) => ({ ...timing, ...action })), faultRates: [] };
 }
 
 /** Beside no other action, `every` is an operation, whose value is no number. */

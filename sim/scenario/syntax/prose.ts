@@ -24,9 +24,9 @@ const MAX_LENGTH = 2000;
 export const isProseKey = (key: unknown) => typeof key === 'string' && KEY.test(key);
 
 /** Single quotes where double ones would need escapes. */
-function adviseQuotes(key: unknown, prose: string): string {
+function adviseQuotes(before: string, prose: string): string {
   const quoted = /["\\]/.test(prose) ? `'${prose.replaceAll("'", "''")}'` : `"${prose}"`;
-  return `put the text in quotes: ${key}: ${quoted}`;
+  return `put the text in quotes: ${before} ${quoted}`;
 }
 
 // --- Prose that causes an error ---
@@ -76,7 +76,7 @@ export function findQuoteHint(lines: readonly string[], index: number): string |
   if (broken === null) return null;
   const prose = broken.value.replace(/\s*\n\s*/g, ' ').trim();
   // In `'it's'`, the outer quotes are no part of the text.
-  return adviseQuotes(broken.key, /^(["']).*\1$/.test(prose) ? prose.slice(1, -1) : prose);
+  return adviseQuotes(`${broken.key}:`, /^(["']).*\1$/.test(prose) ? prose.slice(1, -1) : prose);
 }
 
 function findBrokenProse(lines: readonly string[], index: number): BrokenProse | null {
@@ -122,17 +122,42 @@ function isValid(entry: string): boolean {
 
 // --- Prose that is changed without an error ---
 
-/** A warning for each text of which YAML drops or changes a part. @param text valid YAML. */
-export function findChangedTexts(text: string, file: string): readonly Problem[] {
+/** A further load for each of so many values may show that it has a real comment. */
+const MAX_TRIALS = 20;
+
+/**
+ * A problem for each text of which YAML drops or changes a part.
+ * @param text valid YAML.
+ * @param isValidFile tests the file with one value in quotes. If that is invalid, the value has only one reading.
+ */
+export function findChangedTexts(
+  text: string,
+  file: string,
+  isValidFile: (edited: string) => boolean = () => true,
+): readonly Problem[] {
+  // Most files need no second parse.
+  if (!/[#&!\\]/.test(text)) return [];
   const locate = createLocator(text);
   const found: Problem[] = [];
+  let trials = 0;
+  const check = (key: Scalar, value: Scalar, isItem: boolean) => {
+    const change = findComment(text, key, value) ?? findProperty(text, key, value) ?? findEscape(text, key, value);
+    if (change === null) return;
+    const prose = change.prose.replace(/\s*\n\s*/g, ' ').trim();
+    const start = value.range?.[0] ?? 0;
+    const quoted = () => text.slice(0, start) + JSON.stringify(prose) + text.slice(start + change.prose.length);
+    if (!isProseKey(key.value) && trials++ < MAX_TRIALS && !isValidFile(quoted())) return;
+    const hint = adviseQuotes(isItem ? '-' : `${key.value}:`, prose);
+    const notes = change.what === CUT ? ['for a comment, write a space after the #, and two before it'] : [];
+    const place = { file, ...locate(change.offset), path: String(key.value) };
+    found.push({ ...place, found: null, expected: change.what, hint, notes });
+  };
   visit(parseYaml(text), {
     Pair(_, { key, value }) {
-      if (!isScalar(key) || !isScalar(value)) return;
-      const change = findComment(text, key, value) ?? findProperty(text, key, value) ?? findEscape(text, key, value);
-      if (change === null) return;
-      const hint = adviseQuotes(key.value, change.prose.replace(/\s*\n\s*/g, ' ').trim());
-      found.push({ file, ...locate(change.offset), path: String(key.value), found: null, expected: change.what, hint });
+      if (!isScalar(key)) return;
+      if (isScalar(value)) check(key, value, false);
+      if (isSeq(value) && !value.flow && !isProseKey(key.value))
+        for (const item of value.items) if (isScalar(item)) check(key, item, true);
     },
   });
   return found;
@@ -140,7 +165,7 @@ export function findChangedTexts(text: string, file: string): readonly Problem[]
 
 const CUT = 'YAML reads the rest of this line as a comment, so the text ends here';
 
-/** Whether this warning is about prose that surely goes on after its `#`, as in `Finger #1`. A real comment has a space there. */
+/** Whether this problem is about prose that surely goes on after its `#`, as in `Finger #1`. A real comment has a space there. */
 export function isCutProse({ path, expected, line, column }: Problem, text: string): boolean {
   if (expected !== CUT || !isProseKey(path) || line === null || column === null) return false;
   return /^#[^\s#]/.test(text.split('\n')[line - 1].slice(column - 1));
@@ -153,11 +178,12 @@ interface Change {
   readonly prose: string;
 }
 
-/**
- * People set a real comment off, by two spaces or by the column of their other comments, and put a
- * space after its `#`. Under a key that is not prose, only a word before `#1` is suspect.
- */
-function findComment(text: string, key: Scalar, { type, range }: Scalar): Change | null {
+/** `#1` or `#A`, as in a name, but not `#1st step` or `#A comment`. */
+const NUMBER_SIGN = /^#(?:\d+(?!\d|st\b|nd\b|rd\b|th\b)|\p{Lu}\d*(?!\s*[\p{L}\d]))/u;
+const EXTENSION = /\S\.[a-z][a-z\d]{1,4}\s*$/i;
+
+/** A `#` before words begins a comment. It may belong to the text only as a number sign, or within a file's name. */
+function findComment(text: string, key: Scalar, { type, range, value }: Scalar): Change | null {
   if (type !== 'PLAIN' || !range || !key.range) return null;
   const [start, end] = range;
   const [whole, gap, comment] = /^([ \t]*(?:\r?\n *)?)(#.*)/.exec(text.slice(end, end + MAX_LENGTH)) ?? [];
@@ -169,12 +195,13 @@ function findComment(text: string, key: Scalar, { type, range }: Scalar): Change
   let isSuspect: boolean;
   if (gap.includes('\n')) {
     const isIndented = columnOf(text, offset) > columnOf(text, key.range[0]);
-    isSuspect = isProse && isGlued && isIndented;
+    isSuspect = isProse && isIndented && NUMBER_SIGN.test(comment);
   } else if (isProse) {
-    isSuspect = isClose || isGlued;
+    isSuspect = NUMBER_SIGN.test(comment) || (isClose && comment.startsWith('# of '));
   } else {
-    const isNumberAfterWord = /^#\d/.test(comment) && /^\p{L}/u.test(text[start]);
-    isSuspect = isClose && isNumberAfterWord;
+    const isName = typeof value === 'string' && !EXTENSION.test(value) && !/^[\d.]+ ?\S*$/.test(value);
+    const endsName = EXTENSION.test(comment) && /^#(\S| \d+\.)/.test(comment);
+    isSuspect = isClose && isName && (NUMBER_SIGN.test(comment) || endsName);
   }
   if (!isSuspect || isAligned(text, offset, isGlued)) return null;
   return { offset, what: CUT, prose: text.slice(start, end + whole.length) };

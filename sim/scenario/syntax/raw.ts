@@ -81,9 +81,23 @@ export function isDistribution(written: unknown): boolean {
   return isRawMap(written) && zDistribution.safeParse(written).success;
 }
 
+/** Among identifiers, `join: 26` may mean peer 26. An entry that repeats cannot mean one peer. */
+export function isAmbiguousJoin({ join, rate, every }: RawMap, { config }: RawMap): boolean {
+  return typeof join === 'number' && join > 1 && (rate ?? every) === undefined && asRawMap(config).ids != null;
+}
+
+/** A tool always means the number of peers. */
+function withJoinCounts(scenario: RawMap): RawMap {
+  const isAmbiguous = (entry: RawMap) => isAmbiguousJoin(entry, scenario);
+  const respell = (entry: RawMap) => (isAmbiguous(entry) ? { ...entry, join: { count: entry.join } } : entry);
+  return ['faults', 'script']
+    .filter((key) => entriesOf(scenario, key).some(isAmbiguous))
+    .reduce((each, key) => withKey(each, key, entriesOf(each, key).map(respell)), scenario);
+}
+
 /** The scenario as YAML, one line for each fault and expectation. @param head lines of comment. */
 export function scenarioYaml(scenario: RawMap, head: readonly string[] = []): string {
-  const document = new Document(sortKeys(scenario), { aliasDuplicateObjects: false });
+  const document = new Document(sortKeys(withJoinCounts(scenario)), { aliasDuplicateObjects: false });
   visit(document, {
     Collection: (_, node, path) => {
       if (inFlow(path)) node.flow = true;

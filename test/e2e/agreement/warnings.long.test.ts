@@ -39,7 +39,7 @@ const TOOLS = {
 
 /** These report what happened in the run or in a file, which no single change remedies. */
 const WITHOUT_REMEDY = [
-  ...['not joined', 'refused API', 'died out', 'unused sessions', 'data file'],
+  ...['not joined', 'refused API', 'died out', 'unused sessions'],
   ...['missing field', 'no success', 'idle workload', 'overdue'],
 ];
 

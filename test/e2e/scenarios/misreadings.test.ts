@@ -61,3 +61,23 @@ test('several unknown keys print the list of valid keys once', async () => {
   const { err } = await run('a.yaml', ring('name: a, events: [], assert: [], colour: red'));
   expect(err.match(/errorBudget/g)).toHaveLength(1);
 });
+
+test.each([
+  ['a number that may be an identifier', 'config: { ids: [1, 8] }\nscript: { at: 1s, join: 2 }', 'a.yaml:4:25'],
+  ['a doubtful unit', 'network: { matrix: { file: f } }\ndata: { f: "from,to,delay us east\\na,b,1" }', 'f:1:9'],
+])('a scenario with %s is refused, but the finding of an earlier release runs', async (_, lines, place) => {
+  const text = `system: chord\nduration: 2s\n${lines}`;
+  expect(await run('a.yaml --json', { 'a.yaml': text })).toMatchObject({
+    code: 2,
+    err: expect.stringContaining(place),
+  });
+  expect((await run('a.yaml --json', { 'a.yaml': `# Run: version 0.20.0.\n${text}` })).code).toBe(0);
+});
+
+test('a study whose question YAML cuts is refused', async () => {
+  const files = {
+    ...ring('nodes: 2'),
+    's.yaml': 'study: Is finger #1 enough?\nscenario: a.yaml\nvary: { nodes: [2, 3] }',
+  };
+  expect(await run('study s.yaml', files)).toMatchObject({ code: 2, err: expect.stringContaining('s.yaml:1:18') });
+});

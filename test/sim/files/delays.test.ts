@@ -24,7 +24,7 @@ describe('a matrix', () => {
   test.each([
     ['of one host', '0', '0'],
     ['that differs by direction', '0 1 2\n4 0 3\n5 6 0', '0 1 2 / 4 0 3 / 5 6 0'],
-    ['with a delay of 0', '0 0\n2 0', '0 0 / 2 0'],
+    ['without any delay', '0 0\n0 0', '0 0 / 0 0'],
     ['with a diagonal, if it is symmetric', '1 4 5\n4 1 6\n5 6 1', '1 4 5 / 4 1 6 / 5 6 1'],
     ['of three zones', 'zone,a,b,c\na,0.1,2,3\nb,4,0.1,5\nc,3,5,0.1', '0.1 2 3 / 4 0.1 5 / 3 5 0.1'],
     ['of three zones without names', '0.1,2,3\n4,0.1,5\n3,5,0.1', '0.1 2 3 / 4 0.1 5 / 3 5 0.1'],
@@ -60,20 +60,23 @@ describe('a matrix', () => {
     expect(read(text)).toBe(rows);
   });
 
-  test('finds cells by their names, and warns of a host that has only a row or a column', () => {
+  test('finds cells by their names; a host with only a row and one with only a column may be a typo', () => {
     const text = 'from,a,b,only column\na,,1,2\nonly row,3,4,5\nb,1,,6';
-    expect(read(text)).toBe('0 3 1 2 / 3 0 4 5 / 1 4 0 6 / 2 5 6 0');
-    expect(parseDelays(text).names).toEqual([['a', 'only row', 'b', 'only column']]);
-    expect(parseDelays(text).warnings).toEqual([
-      expect.stringMatching(/only row/),
-      expect.stringMatching(/only column/),
-    ]);
+    expect(read(text)).toMatch(/^refused in line 3: no column for only row, and no row for only column.*`exact-names/);
+    expect(read(text, { 'exact-names': true })).toBe('0 3 1 2 / 3 0 4 5 / 1 4 0 6 / 2 5 6 0');
+    expect(parseDelays(text, { 'exact-names': true }).names).toEqual([['a', 'only row', 'b', 'only column']]);
+  });
+
+  test('may have more columns than rows', () => {
+    expect(read('from,a,b,c\na,0,10,20\nb,10,0,30')).toBe(THREE);
   });
 
   test('gives a pair without data the median of each row, in which 0 counts and the diagonal does not', () => {
     const text = '0 - 0 9 5\n- 0 8 2 4\n0 8 0 1 1\n9 2 1 0 1\n5 4 1 1 0';
-    expect(read(text)).toBe('0 5 0 9 5 / 4 0 8 2 4 / 0 8 0 1 1 / 9 2 1 0 1 / 5 4 1 1 0');
-    expect(parseDelays(text).form).toBe('5 hosts; a matrix; one way in ms; 1 pair without data: the median of the row');
+    expect(read(text, { zeros: 'delay' })).toBe('0 5 0 9 5 / 4 0 8 2 4 / 0 8 0 1 1 / 9 2 1 0 1 / 5 4 1 1 0');
+    expect(parseDelays(text, { zeros: 'delay' }).form).toBe(
+      '5 hosts; a matrix; one way in ms; 1 pair without data: the median of the row',
+    );
   });
 
   test.each([
@@ -96,7 +99,7 @@ describe('a matrix', () => {
 describe('links', () => {
   test.each([
     ['two are no square', '1 2 25\n2 3 40', LINE],
-    ['three are no square', '1 2 25\n2 3 40\n1 3 99', LINE],
+    ['three are no square', '1 2 25\n2 3 40\n1 3 65', LINE],
     ['with an unknown header', 'von;nach;Laufzeit\na;b;25\nb;c;40', LINE],
     ['with nodes that have the names of columns', 'a,b,ms\na,b,25\nb,c,40', LINE],
     ['with the delay first', 'latency,dst,src\n25,b,a\n40,c,b', LINE],
@@ -110,8 +113,8 @@ describe('links', () => {
     ['of Gephi', 'Source,Target,Type,Id,Label,Weight\na,b,Undirected,0,,25\nb,c,Undirected,1,,40', LINE],
     ['of NetworkX', "1 2 {'weight': 1, 'delay': 25}\n2 3 {'delay': np.float64(40.0), 'weight': 1}", LINE],
     ['of NumPy', '1.0e+00 2.0e+00 2.5e+01\n2.0e+00 3.0e+00 4.0e+01', LINE],
-    ['of psql', ' src | dst | rtt\n-----+-----+-----\n a   | b   |  25\n b   | c   |  40\n(2 rows)', LINE],
-    ['with many columns', 'time,src,dst,loss,rtt_ms,rtt_stddev\n1,a,b,0,25,3\n2,b,c,0,40,4', LINE],
+    ['of psql', ' src | dst | rtt\n-----+-----+-----\n a   | b   |  50\n b   | c   |  80\n(2 rows)', LINE],
+    ['with many columns', 'time,src,dst,loss,rtt_ms,rtt_stddev\n1,a,b,0,50,3\n2,b,c,0,80,4', LINE],
     ['without data are no path', '1,2 25\n2,3 40\n1,3 -1', LINE],
     ['that are parallel give the fastest', 'a b 90\na b 25\nb c 40', LINE],
     ['may differ by direction', 'a b 10\nb a 90\nb c 1', '0 10 11 / 90 0 1 / 91 1 0'],
@@ -176,7 +179,6 @@ describe('units and numbers', () => {
     ['in the corner', 'µs,a,b\na,0,1500\nb,1500,0'],
     ['in a row below the header', 'from,to,delay\n,,[us]\na,b,1500'],
     ['in a row below the names of hosts', 'host,a,b\n,us,us\na,0,1500\nb,1500,0'],
-    ['in full-width digits', '０,１．５\n1.5,0'],
     ['in a title', 'Delays (us)\n0 1500\n1500 0'],
     ['in the cells', ',a,b\na,0,1.5ms\nb,1500 us,0'],
     ['in cells between spaces', 'a b 1500 us'],
@@ -214,13 +216,35 @@ describe('two readings are refused with the line and the setting that decides', 
       { form: 'pairs' },
       '0 200 10 10 / 200 0 10 10 / 10 10 0 3 / 10 10 3 0',
     ],
-    ['several delays', 'src,dst,min_rtt,avg_rtt\na,b,1,2', 1, { columns: { delay: 'avg_rtt' } }, '0 2 / 2 0'],
+    ['several delays', 'src,dst,min_rtt,avg_rtt\na,b,1,2', 1, { columns: { delay: 'avg_rtt' } }, '0 1 / 1 0'],
     ['no name of a delay', 'src,dst,min,avg\na,b,1,2', 1, { columns: { delay: 'avg' } }, '0 2 / 2 0'],
     ['a bandwidth', 'from,to,bandwidth\na,b,2', 1, { columns: { delay: 3 } }, '0 2 / 2 0'],
-    ['columns without names', 'a b 100 2', 1, { columns: { delay: 4 } }, '0 2 / 2 0'],
+    ['columns without names', 'a b 100 2', 1, { columns: { from: 1, to: 2, delay: 4 } }, '0 2 / 2 0'],
     ['names or delays', ',1,2\n1,,3\n2,3,', 1, { header: true }, '0 3 / 3 0'],
     ['thousands or decimals', '0\t950\n1,200\t0', 2, { decimal: 'point' }, '0 950 / 1200 0'],
     ['a unit in a sentence', '# measured in us\n0 2000\n2000 0', 1, { unit: 'us' }, '0 2 / 2 0'],
+    ['a 0 that is a delay', '0 0\n2 0', 1, { zeros: 'delay' }, '0 0 / 2 0'],
+    ['a half that is filled with 0', '0 0 0\n10 0 0\n20 30 0', 1, { zeros: 'missing' }, THREE],
+    [
+      'a failed measurement',
+      `${GAP}\nc d 0\nd c 7`,
+      6,
+      { zeros: 'missing' },
+      '0 200 10 10 / 200 0 10 10 / 10 10 0 7 / 10 10 7 0',
+    ],
+    ['a triangle with a slow side', 'a b 25\nb c 40\na c 99', 3, { form: 'links' }, LINE],
+    ['a large diagonal', ',a,b\na,9,1\nb,1,9', 2, { form: 'matrix' }, '9 1 / 1 9'],
+    ['a half whose edge is smallest', '10\n20 11\n30 21 12', 1, { diagonal: true }, '10 20 30 / 20 11 21 / 30 21 12'],
+    ['names that differ only in case', 'a Lima 25\nlima Lima 40', 2, { 'exact-names': true }, LINE],
+    ['rows and columns with different names', ',x,y\na,0,1\nb,1,0', 1, { 'rest-in-order': true }, '0 1 / 1 0'],
+    [
+      'a directed link without a way back',
+      gml('directed 1 edge [ source 0 target 1 delay 1 ]'),
+      2,
+      { directed: true },
+      '0 1 / 1 0',
+    ],
+    ['a title about round trips', '# RTT between our hosts\n0 4\n4 0', 1, { 'round-trip': true }, '0 2 / 2 0'],
     ['more than an hour', '0 4e6\n4e6 0', 1, { unit: 'us' }, '0 4000 / 4000 0'],
   ])('%s', (_, text, line, options, rows) => {
     expect(read(text)).toMatch(new RegExp(`^refused in line ${line}: .*\`${Object.keys(options)[0]}`));
@@ -249,6 +273,7 @@ test.each([
     'min, avg, max; expected one column for `delay`; `columns: { delay: avg }`',
   ],
   ['a b 1\nb c NA', 'line 2: no path from a to c, and no delay'],
+  ['０,１．５\n1.5,0', 'line 1: ０; expected a number in ASCII digits'],
   ['#REF!,1.5\n1.5,0', 'line 1: #REF!'],
   ['a b 1\nc d 1', 'no path from a to c'],
   [gml('edge [ source 0 target 1 weight 1 length 9 ]'), '"weight", "length"'],
@@ -258,16 +283,29 @@ test.each([
   expect(read(text)).toContain(cause);
 });
 
-test.each([
-  ['round trips that are not halved', 'from,to,rtt\na,b,1', /round-trip/],
-  ['a link that no packet takes', 'a b 1\nb c 1\na c 9', /line 3/],
-  ['names that differ only in case', 'a Lima 1\nlima a 2', /"Lima" and "lima"/],
-  ['one word among numbered nodes', '1 2 5\n2 3 5\n3 NaN 5\n3 4 5', /Line 3/],
-  ['a 0 between two hosts', '0 8 9\n8 0 0\n9 6 0', /^1 delay .* 0, first from host 2 to host 3/],
-  ['a measured pair with 0', 'a b 1\na c 1\na d 1\nb c 1\nb d 0\nc d 1', /^2 delays .* 0, first from b to d/],
-  ['a half that is filled with 0', '0 0 0\n1 0 0\n2 3 0', /one side/],
-  ['rows and columns with different names', ',x,y\na,0,1\nb,1,0', /different names/],
-  ['a directed link without a way back', gml('directed 1 edge [ source 0 target 1 delay 1 ]'), /one direction/],
-])('there is a warning for %s', (_, text, warning) => {
-  expect(parseDelays(text).warnings).toEqual([expect.stringMatching(warning)]);
+test.each<[string, DelayOptions, number]>([
+  ['rtt', {}, 4],
+  ['ping (ms)', {}, 4],
+  ['avgRTT', {}, 4],
+  ['Round-trip time', {}, 4],
+  ['latency (RTT)', {}, 4],
+  ['ping', { 'round-trip': false }, 8],
+  ['one_way_ping', {}, 8],
+  ['rtt/2', {}, 8],
+  ['mapping delay', {}, 8],
+])('a 8 in the column %j, with %j, is a one-way delay of %d', (name, options, ms) => {
+  expect(read(`from,to,${name}\na,b,8`, options)).toBe(`0 ${ms} / ${ms} 0`);
+});
+
+test('a title may say that round trips were halved', () => {
+  expect(read('# One-way delays, from the RTT\n0 4\n4 0')).toBe('0 4 / 4 0');
+});
+
+test('in a sparse graph, a path may be faster than a link, and the report says so', () => {
+  const { delaysUs, form } = parseDelays('a b 1\nb c 1\na c 9\nc d 1\nd e 1\ne f 1');
+  expect([delaysUs[2], form]).toEqual([2_000, expect.stringContaining('1 link slower than a path')]);
+});
+
+test('a link of a graph may have no delay', () => {
+  expect(read('a b 0\nb c 5')).toBe('0 0 5 / 0 0 5 / 5 5 0');
 });

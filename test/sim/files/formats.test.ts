@@ -54,7 +54,7 @@ test.prop([tree, delay], { numRuns: runs(15) })('as delays between and within si
   const sites = ['east', 'west', 'north', 'south', 'centre'];
   const links = [...between, ...sites.map((_, site) => [site, site, ms + site])];
   const scenario = { nodes: 8, network: { matrix: { file: 'net', unit: 'ms' } } };
-  const expected = run(scenario, toSquare(sites, links));
+  const expected = run({ nodes: 8, network: { matrix: { file: 'net', form: 'matrix' } } }, toSquare(sites, links));
   for (const [format, write] of Object.entries(FORMATS))
     expect(run(scenario, write(sites, links)), format).toBe(expected);
 });

@@ -65,6 +65,9 @@ describe('an edge list', () => {
       'node1 node2 node3 node4: node1-node2, node3-node4',
     ],
     ['a count above the links', 'Nodes,3\n1,2\n2,3', { header: true }, '1 2 3: 1-2, 2-3'],
+    ['counts or a link', '4 3\n0 1\n1 2\n2 3', { header: true }, '0 1 2 3: 0-1, 1-2, 2-3'],
+    ['a word among numbers', '1 x\n1 2\n2 3', { 'exact-names': true }, '1 x 2 3: 1-x, 1-2, 2-3'],
+    ['two spellings', 'Ana ana\nana b', { 'exact-names': true }, 'Ana ana b: Ana-ana, ana-b'],
     ['row numbers or nodes', 'id,parent,child\n1,a,b', { columns: { from: 'parent', to: 'child' } }, 'a b: a-b'],
     ['row numbers without a header', '0,a,b\n1,b,c', { columns: { from: 2, to: 3 } }, 'a b c: a-b, b-c'],
   ])('with %s is refused, until a setting decides', (_, text, options, graph) => {
@@ -73,13 +76,8 @@ describe('an edge list', () => {
   });
 });
 
-test.each<[string, GraphOptions, number]>([
-  ['4 3\n0 1\n1 2\n2 3', {}, 1],
-  ['4 3\n0 1\n1 2\n2 3', { header: false }, 0],
-  ['4 2\n0 1\n1 2\n2 3', {}, 0],
-  ['0 3\n0 1\n1 2\n2 3', {}, 0],
-])('%j with %j has %i warnings about a line of counts', (text, options, count) => {
-  expect(parseTopology(text, options).warnings).toEqual(Array(count).fill(expect.stringMatching(/Line 1.*`header/)));
+test.each(['4 2', '0 3'])('the first line %j cannot count the nodes and links, so it is a link', (line) => {
+  expect(parseTopology(`${line}\n0 1\n1 2\n2 3`).links).toHaveLength(4);
 });
 
 test.each([
@@ -96,6 +94,7 @@ const EDGE = 'edge [ source 1 target 2 ]';
 test.each([
   ['declares the order of its nodes', `node [ id 2 ] node [ id 3 ] node [ id 1 ] ${EDGE}`, '2 3 1: 2-1'],
   ['has texts in quotes', 'edge [ Source "New York" Target "Bogot&#225;" ]', 'New York Bogotá: New York-Bogotá'],
+  ['has entities', 'edge [ source "A&amp;B" target "&#xE9;&auml;&c" ]', 'A&B éä&c: A&B-éä&c'],
   ['has comments', `# edge [ source 7 target 8 ]\n${EDGE}`, '1 2: 1-2'],
   ['has texts that look like syntax', `node [ graphics [ fill "#FF0000" ] label "[" id 2 ] ${EDGE}`, '2 1: 2-1'],
   ['has other keys, also with lists', `directed 0 edge 6 style [ source 5 target 6 ] ${EDGE}`, '1 2: 1-2'],
@@ -108,6 +107,19 @@ test('GraphML declares the order of its nodes, and their labels', () => {
   const text = `<graphml><key id="l" for="node" attr.name="label"/><graph>${nodes}<edge source="a" target="b"/></graph></graphml>`;
   expect(read(text)).toBe('b a: b-a');
   expect(parseTopology(text).names[1]).toEqual(['Lima', '']);
+});
+
+test.each([
+  ['GML', `graph [\nnode [ id 1 ]\nnode [ id 2 ]\nnode [ id 1 ] ${EDGE} ]`],
+  ['GraphML', '<graphml>\n<node id="1"/>\n<node id="2"/>\n<node id="1"/><edge source="1" target="2"/></graphml>'],
+  ['BRITE', 'Topology:\nNodes:\n1 0 0\n1 0 0\nEdges:\n0 1 2'],
+])('a repeated id in %s is refused with both lines, until `merge-nodes` is set', (_, text) => {
+  expect(read(text)).toMatch(/^refused in line 4: the id "1", which the node in line [23] has.*`merge-nodes: true`/);
+  expect(read(text, { 'merge-nodes': true })).toBe('1 2: 1-2');
+});
+
+test('declared ids may differ only in case', () => {
+  expect(read('graph [ node [ id "a" ] node [ id "A" ] edge [ source "a" target "A" ] ]')).toBe('a A: a-A');
 });
 
 test('BRITE declares the order of its nodes', () => {
@@ -130,6 +142,8 @@ test.each([
   ['invalid XML', '<graphml>\n<edge></graphml>', 'line 2: invalid XML'],
   ['a truncated Inet file', '2 5\n0 7 8\n1 9 1\n0 1 25', 'Inet'],
   ['two tables', '|u|v|\n|-|-|\n|1|2|\n\n|u|v|\n|-|-|\n|3|4|', 'line 5: a second table'],
+  ['GraphML in CDATA', '<a>\n<![CDATA[<graphml><node id="a"/></graphml>]]></a>', 'line 2: GraphML that is only a text'],
+  ['an empty graph', 'graph [ ]', 'GML without nodes'],
   ['DOT', 'digraph G {\na -> b\n}', 'DOT'],
   ['Pajek', '*Vertices 2\n*Edges\n1 2', 'Pajek'],
   ['deep GML', `graph [ ${'a [ '.repeat(100_000)}`, 'deeply nested'],

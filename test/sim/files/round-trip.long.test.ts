@@ -84,7 +84,10 @@ test.prop([matrices, layouts])('a matrix, and its pairs', ({ hosts, ms, columns 
 test.prop([matrices, layouts, fc.nat(1), fc.boolean()])('half a matrix', ({ ms }, layout, gap, isLower) => {
   const symmetric = ms.map((row, from) => row.map((_, to) => ms[Math.max(from, to)][Math.min(from, to)]));
   const half = symmetric.map((row, from) => (isLower ? row.slice(0, from + 1 - gap) : row.slice(from + gap)));
-  expect(parseDelays(write(half, layout)).delaysUs).toEqual(toUs(symmetric));
+  const text = write(half, layout);
+  // By chance, the edge of a half without its diagonal may have the smallest numbers.
+  const isInDoubt = gap === 1 && outcomeOf(() => parseDelays(text).form).includes('`diagonal: false`');
+  expect(parseDelays(text, isInDoubt ? { diagonal: false } : {}).delaysUs).toEqual(toUs(symmetric));
 });
 
 /** Trees: each node has a link to an earlier one. */

@@ -39,6 +39,8 @@ describe('a session of a minute', () => {
     ['in UNIX nanoseconds', 'a,1634551200000000000,1634551260000000000'],
     ['of PostgreSQL', 'peer_id,started_at,ended_at\na,2021-10-18 10:00:00+00,2021-10-18 12:01:00+02'],
     ['of a German spreadsheet', 'a;01.02.2026 10:00;01.02.2026 10:01'],
+    ['with the names of months', 'a,14 Mar 2026 10:00:00,14 Mar 2026 10:01:00'],
+    ['with the month first', 'Sessions\na;Mar 14, 2026 10:00;Mar 14, 2026 10:01'],
     ['of an American spreadsheet', 'a,10/18/2021 11:59 AM,10/18/2021 12:00 PM'],
   ])('%s', (_, text) => {
     expect(read(text)).toBe('a 0 60');
@@ -76,7 +78,7 @@ test.each<[string, string, SessionOptions]>([
 });
 
 test.each([
-  ['a,1,5\na,4,9', 'line 2: 4; expected a time after the last session of a'],
+  ['a,1,5\na,4,9', 'line 2: 4; expected a time after the last session of a, which is in line 1'],
   ['a,5,5', 'line 1: 5; expected a time after the start'],
   ['a,-1,5', 'line 1: -1; expected a time'],
   ['a,1,2\nb,1,late', 'line 2: late; expected a time'],
@@ -89,8 +91,16 @@ test.each([
   expect(read(text)).toContain(`refused in ${cause}`);
 });
 
-test('names that differ only in case stay two, with a warning', () => {
-  expect(parseSessions('ana,0,1\nANA,2,3', SECOND).warnings).toEqual([expect.stringContaining('"ana" and "ANA"')]);
+test('names that differ only in case are refused with both lines, until `exact-names` is set', () => {
+  expect(read('ana,0,1\nANA,2,3')).toMatch(/^refused in line 2: "ANA", and "ana" in line 1.*`exact-names: true`/);
+  expect(read('ana,0,1\nANA,2,3', { 'exact-names': true })).toBe('ana 0 1, ANA 2 3');
+});
+
+test.each([30, 120])('a missing end before the next session is refused with both lines, in a run of %is', (seconds) => {
+  const text = 'user,start,end\nana,0,\nbob,0,100\nana,40,50';
+  const outcome = outcomeOf(() => parseSessions(text, seconds * SECOND).form);
+  expect(outcome).toMatch(/^refused in line 2: .* in line 4; `end-at-next: true`/);
+  expect(read(text, { 'end-at-next': true })).toBe('ana 0 40 40 50, bob 0 100');
 });
 
 describe('one event on each line', () => {
@@ -99,6 +109,7 @@ describe('one event on each line', () => {
     ['a DOWN 1m\na UP 0\na UP 70', 'a 0 60 70 100'],
     ['event,node,time (ms),note\njoin,7,1000,x\nleave,7,2000,y', '7 1 2'],
     ['# time peer event\n9 7 leave', '7 0 9'],
+    ['Mar 14 2026 10:00,a,join\nMar 14 2026 10:01,a,leave', 'a 0 60'],
     ['7,1,join', '7 1 100', { columns: { time: 2 } }],
     ['2026-12-24 10:00,a,join\n2026-12-24 10:01,b,leave', 'a 0 100, b 0 60'],
     ['peer,up,down,reason\na,0,60,leave', 'a 0 60'],
@@ -161,17 +172,15 @@ describe('a table with a column of states', () => {
   });
 
   const withGap = (name: string, up: string, down: string) => `node,start,end,${name}\na,0,60,${up}\na,65,70,${down}`;
-  const warn = (text: string, options?: SessionOptions) => parseSessions(text, 100 * SECOND, options).warnings;
 
   test.each([
     ['failed', withGap('failed', 'false', 'true'), 'a 0 60 65 70', 'a 0 60'],
     ['vpn', withGap('vpn', 'on', 'off'), 'a 0 60 65 70', 'a 0 60'],
     ['active', 'node,start,end,active\na,0,60,false\na,65,,true', 'a 0 60 65 100', 'a 65 100'],
     ['status', 'node,start,end,status\na,0,60,offline\nb,5,NA,online', 'a 0 60, b 5 100', 'a, b 5 100'],
-  ])('ignores the doubtful column `%s` with a warning, unless `states` decides', (name, text, sessions, states) => {
-    expect([undefined, false, true].map((states) => read(text, { states }))).toEqual([sessions, sessions, states]);
-    expect(warn(text)).toEqual([expect.stringContaining(`"${name}"`)]);
-    expect([false, true].flatMap((states) => warn(text, { states }))).toEqual([]);
+  ])('is refused with the doubtful column `%s`, until `states` decides', (name, text, sessions, states) => {
+    expect(read(text)).toMatch(new RegExp(`^refused .*"${name}".*\`states`));
+    expect([false, true].map((states) => read(text, { states }))).toEqual([sessions, states]);
   });
 
   test.each([
@@ -182,8 +191,8 @@ describe('a table with a column of states', () => {
     expect(read(text, options)).toMatch(/^a 0 60(, b)?$/);
   });
 
-  test('gets a warning if `states: true` finds no downtime', () => {
-    expect(warn(table('estado', 'activo', 'caído'), { states: true })).toEqual([expect.stringContaining('no effect')]);
+  test('is refused if `states: true` finds no states', () => {
+    expect(read(table('estado', 'activo', 'caído'), { states: true })).toMatch(/^refused in line 1: no states/);
   });
 
   test('counts its dates from the first period, also if that is downtime', () => {
@@ -205,8 +214,10 @@ describe('a table with a column of states', () => {
     expect(read(text, options)).toBe(changes);
   });
 
-  test('gets a warning if its periods seem to include their ends', () => {
-    expect(warn(`${MONITOR}\na,up,31,40`)).toEqual([expect.stringContaining('Gaps')]);
-    expect(warn(`${MONITOR}\na,down,30,31\na,up,31,40`)).toEqual([]);
+  test('is refused if its periods seem to include their ends, until `inclusive-ends` decides', () => {
+    const text = `${MONITOR}\na,up,31,40`;
+    expect(read(text)).toMatch(/^refused in line 4: .* in line 5.*`inclusive-ends/);
+    expect([true, false].map((each) => read(text, { 'inclusive-ends': each }))).toEqual(['a 0 40', 'a 0 30 31 40']);
+    expect(read(`${MONITOR}\na,down,30,31\na,up,31,40`)).toBe('a 0 30 31 40');
   });
 });

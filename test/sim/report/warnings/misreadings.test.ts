@@ -29,17 +29,3 @@ test('that warning refers to `participants` only if they name files', () => {
   expect(advise('participants: { p: { files: [a] } }')).toContain('`participants`');
   expect(advise('nodes: 2')).toMatch(/^The hit rate (?!.*participants)/);
 });
-
-const RING = 'config: { idBits: 6, ids: [1, 8, 14] }';
-
-test.each([
-  [RING, '3', [expect.stringMatching(/adds 3 peers.*join: \{ id: 3 \}/)]],
-  [RING, '{ count: 3 }', []],
-  [RING, '{ id: 3 }', []],
-  ['nodes: 3', '3', []],
-])(
-  'a warning says that `join: N` adds N peers only if N could be meant as an identifier: %s, join: %s',
-  (ring, join, warnings) => {
-    expect(listWarnings(`system: chord\n${ring}\nscript: { at: 1s, join: ${join} }`)).toEqual(warnings);
-  },
-);

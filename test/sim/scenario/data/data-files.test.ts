@@ -12,6 +12,7 @@ const load = (lines: string, f?: string) =>
   loadScenario(withData(`system: gossip\nduration: 1m\n${lines}`, f === undefined ? {} : { f }), {
     file: 'a.yaml',
     systems,
+    byHand: true,
   });
 
 function planOf(lines: string, f: string): Plan {
@@ -79,8 +80,8 @@ describe('the hosts of a matrix', () => {
   const DELAYS = ',a,b,c\na,0,1,2\nb,3,0,4\nc,5,6,0';
 
   /** The milliseconds from the first process to the second, and what the report says. */
-  function measure(lines: string, f = DELAYS) {
-    const simulation = new Simulation(planOf(`${lines}${MATRIX}`, f));
+  function measure(lines: string, f = DELAYS, matrix = MATRIX) {
+    const simulation = new Simulation(planOf(`${lines}${matrix}`, f));
     const ms = simulation.engine.network.path.distanceUs(0, 1) / 1_000;
     return { ms, form: simulation.plan.files?.[0].form, warnings: collectWarnings(simulation) };
   }
@@ -89,13 +90,22 @@ describe('the hosts of a matrix', () => {
     ['are found by name', named('c', 'b', 'a'), 6, 'hosts by name'],
     ['may be fewer than its rows, in another case', named('C', 'A'), 5, 'hosts by name'],
     ['may be named by `host`', 'participants: { x: { host: b }, y: { host: a } }\n', 3, 'hosts by name'],
+    ['may be more than its rows', named('c', 'b', 'a', 'x'), 6, 'hosts by name, and 1 more in order'],
     ['are in order if no name fits', named('x', 'y'), 1, 'hosts in order'],
   ])('%s', (_, lines, ms, form) => {
     expect(measure(lines)).toEqual({ ms, form: expect.stringContaining(form), warnings: [] });
   });
 
-  test('without a name in the file take the remaining rows, with a warning', () => {
-    expect(measure(named('x', 'a', 'c'))).toMatchObject({ ms: 3, warnings: [expect.stringMatching(/^f: .*not x/)] });
+  test('are refused if only some names match, until `rest-in-order` gives them the remaining rows', () => {
+    const hosts = named('x', 'a', 'c');
+    expect(problemsOf(hosts + MATRIX, DELAYS)).toMatch(/but also b in f.* x\n.*`rest-in-order: true` decides/s);
+    expect(measure(hosts, DELAYS, MATRIX.replace('f }', 'f, rest-in-order: true }')).ms).toBe(3);
+  });
+
+  test('are refused if the name of one is the label of two nodes', () => {
+    const nodes = 'node [ id 0 label "a" ] node [ id 1 label "b" ] node [ id 2 label "a" ]';
+    const graph = `graph [ ${nodes} edge [ source 0 target 1 delay 1 ] edge [ source 1 target 2 delay 7 ] ]`;
+    expect(problemsOf(named('a', 'b') + MATRIX, graph)).toContain('several nodes with the label "a"');
   });
 
   test('are found by the labels of a graph', () => {

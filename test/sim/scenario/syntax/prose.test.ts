@@ -1,9 +1,10 @@
-/** Prose that YAML does not read as written gets a warning or an error, with a quoted form that works. */
+/** Prose that YAML does not read as written is refused, with a quoted form that works. */
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { systems as builtIn } from '../../../../protocols/registry.ts';
 import { RecordingError, readRecording } from '../../../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
 import { findChangedTexts, findQuoteHint } from '../../../../sim/scenario/syntax/prose.ts';
@@ -30,13 +31,15 @@ function refuseScenario(line: string): string {
   return loaded.ok ? '' : formatProblems(loaded.problems, text);
 }
 
-describe('a warning', () => {
+describe('a problem with a text that YAML changes', () => {
   test.each([
     ['note', 'Finger #1 of 3'],
     ['title', 'The # of hops'],
     ['note', 'Look.  #1 is next'],
     ['ask', '#1 or #2?'],
     ['note', 'The first is\n  #1 in the table'],
+    ['file', 'Rack #A'],
+    ['file', 'my #favourite song.mp3'],
     ['because', 'He said "no" #2'],
     ['note', '&c. and more'],
     ['note', '!important for the exam'],
@@ -62,6 +65,11 @@ describe('a warning', () => {
     'note: C# and a#b',
     'note: |\n  Finger #1',
     'note: "one\\ntwo \\\\times"',
+    'title: A ring # for the first lecture',
+    'title: A ring #first try',
+    'file: notes #2nd version',
+    'file: song.mp3 #3 MB',
+    'file: notes #A shared file',
     'nodes: 8 #16',
     'duration: 5s #10s',
     'variant: fixed # or paper',
@@ -80,6 +88,32 @@ describe('a warning', () => {
     const changed = written.filter((file) => findChangedTexts(readFileSync(file, 'utf8'), file).length > 0);
     // That draft has such a text on purpose.
     expect(changed).toEqual([join('test/compatibility/old/0.18.0/drafts/cut.recording')]);
+  });
+});
+
+describe('a scenario that a person has written', () => {
+  function load(lines: string, options = {}) {
+    const text = `system: gossip #5 peers\nduration: 1m\n${lines}`;
+    const loaded = loadScenario(text, { file: 'a', systems: builtIn, byHand: true, ...options });
+    return loaded.ok ? '' : formatProblems(loaded.problems, text);
+  }
+  const adding = (node: string, file: string) => `script:\n  at: 3s\n  addFile:\n    node: ${node}\n    file: ${file}`;
+
+  test.each([
+    [adding('n1', 'Track #1.mp3'), /^a:7:17: .*file: "Track #1.mp3"/s],
+    ['participants:\n  a:\n    files:\n      - Track #1.mp3\n  b: {}', /^a:6:15: .*- "Track #1.mp3"/s],
+    ['title: Finger #1', /^a:3:15: /],
+  ])('is refused if YAML cuts a name: %j', (lines, problem) => {
+    expect(load(lines)).toMatch(problem);
+    expect(load(lines, { byHand: false })).toBe('');
+  });
+
+  test('is refused if YAML cuts an override', () => {
+    expect(load('', { overrides: ['title=Finger #1'] })).toMatch(/^--set title: .*"Finger #1"/s);
+  });
+
+  test('may have a comment that would be no valid part of its value', () => {
+    expect(load(adding('n1 #1 of the peers', 'song.mp3 # 3 MB'))).toBe('');
   });
 });
 

@@ -28,7 +28,7 @@ export function diagnose({ run }: { readonly run: RunData }, state: WorkerState)
   setTimeout(getSchema, 0, state);
   const { scenario, seed, overrides } = run;
   const options = { file: scenario.file, systems: state.systems, overrides, ...(seed === null ? {} : { seed }) };
-  const loaded = loadScenario(scenario.text, options);
+  const loaded = loadScenario(scenario.text, { ...options, byHand: true });
   if (loaded.ok) return [];
   return loaded.problems.map((problem) => {
     const { line, column, file, notes = [] } = problem;
