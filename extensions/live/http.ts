@@ -13,13 +13,17 @@ export const LIMITS = {
   idleMs: 120_000,
 } as const;
 
+type Headers = Readonly<Record<string, string>>;
+
 /** A request that is refused with this status. */
 export class HttpError extends Error {
   readonly status: number;
+  readonly headers: Headers;
 
-  constructor(status: number, message: string) {
+  constructor(status: number, message: string, headers: Headers = {}) {
     super(message);
     this.status = status;
+    this.headers = headers;
   }
 }
 
@@ -27,6 +31,7 @@ export interface JsonResponse {
   readonly status: number;
   /** A string is sent as plain text. */
   readonly body: unknown;
+  readonly headers?: Headers;
 }
 
 export interface Handler {
@@ -70,16 +75,18 @@ async function respondSafely(handler: Handler, request: IncomingMessage, closed:
 }
 
 export function toErrorResponse(error: unknown): JsonResponse {
-  return { status: error instanceof HttpError ? error.status : 500, body: { error: (error as Error).message } };
+  const body = { error: (error as Error).message };
+  return error instanceof HttpError ? { status: error.status, body, headers: error.headers } : { status: 500, body };
 }
 
 /** @param isRead false if a body is still coming: closing the connection ends it. */
-function writeJson(response: ServerResponse, { status, body }: JsonResponse, isRead: boolean): void {
+function writeJson(response: ServerResponse, { status, body, headers }: JsonResponse, isRead: boolean): void {
   const isText = typeof body === 'string';
   response.writeHead(status, {
     'Content-Type': `${isText ? 'text/plain' : 'application/json'}; charset=utf-8`,
     'X-Content-Type-Options': 'nosniff',
     'Cache-Control': 'no-store',
+    ...headers,
     ...(isRead ? {} : { Connection: 'close' }),
   });
   response.end(isText ? body : `${JSON.stringify(body)}\n`);

@@ -50,7 +50,11 @@ export type Route = (
 /** By method and path. The first match wins. */
 export type Routes = Readonly<Record<string, Route>>;
 
-/** @throws HttpError if no route matches. */
+/**
+ * As in Flask, each route of GET also serves HEAD, for which Node leaves out the body, and each path
+ * serves OPTIONS.
+ * @throws HttpError if no route matches.
+ */
 export function route(routes: Routes, { method, url, body }: ClientRequest): ReturnType<Route> {
   const [path, query = ''] = url.split(/\?(.*)/);
   const parts = path.split('/').map(decode);
@@ -59,11 +63,15 @@ export function route(routes: Routes, { method, url, body }: ClientRequest): Ret
     const [wanted, pattern] = key.split(' ');
     const named = match(pattern.split('/'), parts);
     if (named === null) continue;
-    if (wanted === method) return toCall({ ...Object.fromEntries(new URLSearchParams(query)), ...named }, body);
-    methods.push(wanted);
+    const served = wanted === 'GET' ? ['GET', 'HEAD'] : [wanted];
+    if (served.includes(method)) return toCall({ ...Object.fromEntries(new URLSearchParams(query)), ...named }, body);
+    methods.push(...served);
   }
-  if (methods.length > 0) throw new HttpError(405, `this route needs the method ${methods[0]}`);
-  throw new HttpError(404, `there is no such route; this process has: ${Object.keys(routes).join(', ')}`);
+  if (methods.length === 0)
+    throw new HttpError(404, `there is no such route; this process has: ${Object.keys(routes).join(', ')}`);
+  const headers = { Allow: [...new Set(methods), 'OPTIONS'].join(', ') };
+  if (method === 'OPTIONS') return () => ({ status: 200, body: '', headers });
+  throw new HttpError(405, `this route needs the method ${methods[0]}`, headers);
 }
 
 /** The values of the pattern's `<parts>`; null if the path is another one. */

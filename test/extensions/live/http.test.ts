@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
-import { createJsonServer, readJson } from '../../../extensions/live/http.ts';
+import { createJsonServer, HttpError, readJson } from '../../../extensions/live/http.ts';
 
 /** Sends these bytes to a server that accepts bodies of ten bytes. @returns all that it responds. */
 async function exchange(text: string, requestMs?: number): Promise<string> {
@@ -29,4 +29,14 @@ test.each([
 
 test('a client that stops in the middle of its request is disconnected', async () => {
   expect(await exchange(post('[', 5), 10)).toContain('HTTP/1.1 400 ');
+});
+
+test('the response to HEAD has no body, and a refusal has its headers', async () => {
+  const respond = () => Promise.reject(new HttpError(405, 'no', { Allow: 'POST' }));
+  const server = createJsonServer({ host: '127.0.0.1', respond, count: () => {} }).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  const socket = connect(server.address().port, '127.0.0.1');
+  socket.write('HEAD / HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n');
+  expect((await socket.toArray()).join('')).toMatch(/^HTTP\/1.1 405 .*\r\nAllow: POST\r\n.*\r\n\r\n$/s);
 });
