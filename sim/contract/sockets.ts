@@ -83,6 +83,13 @@ export function reverseRoute({ from, fromPort, to, toPort }: Route): Route {
   return { from: to, fromPort: toPort, to: from, toPort: fromPort };
 }
 
+/** Whether the packets of one route are the responses to those of the other. */
+export function isReverseOf(one: Route, other: Route): boolean {
+  return (
+    one.from === other.to && one.to === other.from && one.fromPort === other.toPort && one.toPort === other.fromPort
+  );
+}
+
 export const formatPorts = ({ fromPort, toPort }: Route) => `${fromPort}>${toPort}`;
 
 const countBytes = ({ data = '' }: SocketPacket) => data.length / 2;

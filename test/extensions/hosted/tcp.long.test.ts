@@ -85,29 +85,51 @@ test('a NAT passes outgoing connections only, and stalls one whose mapping has e
   expect(behindNat(1)).toEqual([['1225s ETIMEDOUT'], ['0s connect', '10s x']]);
 });
 
-describe('two hosts that listen, and connect to each other through a NAT', () => {
-  const peer = (other: number, ports: string, afterMs: number) => `
-    net.createServer().listen(80);
-    setTimeout(() => watch(net.connect({ host: 'n-${other}', port: 80, ${ports} })), ${afterMs})`;
-  const run = (nodes: unknown, ports: readonly string[], afterMs = 0) =>
-    runSockets([peer(1, ports[0], 0), peer(0, ports[1], afterMs)], { duration: '3m', network: { nat: { nodes } } });
+// RFC 9293, 3.5, and RFC 5382, REQ-2.
+describe('two hosts that connect to each other', () => {
+  const peer = (other: number, ports: string, afterMs: number, then = '') => `setTimeout(() => {
+    const s = watch(net.connect({ host: 'n-${other}', port: 80, ${ports} }));
+    ${then}
+  }, ${afterMs})`;
   const FIXED = 'localPort: 80';
-  const connected = [expect.stringMatching(/s connect$/)];
+  const behindNat = (nodes: unknown) => ({ duration: '3m', network: { latency: '10ms', nat: { nodes } } });
+  const withoutTimes = (seen: unknown[][]) => seen.map((lines) => lines.map((line) => line.replace(/^\d+s /, '')));
 
-  test.each([
-    ['all', 0],
-    ['all', 5_000],
-    [1, 0],
-  ])('get through from the ports that they listen on (NAT: %s, %i ms apart)', (nodes, afterMs) => {
-    expect(run(nodes, [FIXED, FIXED], afterMs)).toEqual([connected, connected]);
+  describe.each([
+    ['without a server', ''],
+    ['and then listen', "setImmediate(() => net.createServer(() => see('accepted')).listen(80));"],
+  ])('%s', (_, listen) => {
+    test.each([
+      ['at once', {}, 0],
+      ['5 ms apart', {}, 5],
+      ['at once, behind two NATs', behindNat('all'), 0],
+      ['5 s apart, behind two NATs', behindNat('all'), 5_000],
+      ['5 s apart, the later one behind a NAT', behindNat(1), 5_000],
+    ])('get one connection from fixed ports: %s', (_name, more, afterMs) => {
+      const code = [peer(1, FIXED, 0, `${listen} s.end('a')`), peer(0, FIXED, afterMs, `${listen} s.end('b')`)];
+      expect(withoutTimes(runSockets(code, more))).toEqual([
+        ['connect', 'b', 'end'],
+        ['connect', 'a', 'end'],
+      ]);
+    });
+  });
+
+  test.each([0, 1])('have an ordinary connection, which the crash of n-%i resets', (crashed) => {
+    const seen = runSockets([peer(1, FIXED, 0), peer(0, FIXED, 0)], { faults: { at: '1s', crash: crashed } });
+    expect(seen[1 - crashed]).toEqual(['0s connect', '1s ECONNRESET']);
+  });
+
+  test('are refused if the first SYN arrives before the second host connects', () => {
+    expect(runSockets([peer(1, FIXED, 0), peer(0, FIXED, 1_000)])).toEqual([['0s ECONNREFUSED'], ['1s ECONNREFUSED']]);
   });
 
   test.each([
     ['', ''],
     [FIXED, ''],
     [FIXED, 'localPort: 81'],
-  ])('time out from other ports: "%s", "%s"', (...ports) => {
-    expect(run('all', ports)).toEqual([['127s ETIMEDOUT'], ['127s ETIMEDOUT']]);
+  ])('time out behind NATs from other ports: "%s", "%s"', (first, second) => {
+    const seen = runSockets([peer(1, first, 0), peer(0, second, 0)], behindNat('all'));
+    expect(seen).toEqual([['127s ETIMEDOUT'], ['127s ETIMEDOUT']]);
   });
 });
 

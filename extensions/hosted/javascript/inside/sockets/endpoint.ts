@@ -3,11 +3,17 @@
  * probes. A sender may be one window ahead of what the other process has read.
  */
 import type { FailureReason } from '../../../../../sim/contract/input.ts';
-import type { Route, SocketId, TcpSegment } from '../../../../../sim/contract/sockets.ts';
+import {
+  isReverseOf,
+  type Route,
+  reverseRoute,
+  type SocketId,
+  type TcpSegment,
+} from '../../../../../sim/contract/sockets.ts';
 import { clearTimeout, setImmediate, setInterval, setTimeout } from '../event-loop.ts';
 import { Buffer } from '../node/buffer.ts';
 import { createSystemError, type ErrorCode } from './errors.ts';
-import { onSocketInput, type SocketAddress, transmit } from './network.ts';
+import { accepts, onSocketInput, type SocketAddress, transmit } from './network.ts';
 
 const WINDOW_BYTES = 256 * 1024;
 const WINDOW_UPDATE_BYTES = WINDOW_BYTES / 4;
@@ -25,24 +31,58 @@ const CODES: Readonly<Record<FailureReason, ErrorCode>> = {
 /** Gets data, null at the end of the stream, or the connection's error. */
 type Reader = (result: Buffer | null | Error) => void;
 
+export interface Listener extends SocketAddress {
+  accept(endpoint: Endpoint): void;
+}
+
+export const listeners = new Set<Listener>();
 const endpoints = new Map<string, Endpoint>();
 const toKey = (connection: number, isClient: boolean) => `${connection} ${isClient}`;
 
 onSocketInput((input) => {
   if (input.kind === 'socket failure')
     endpoints.get(toKey(input.socket.connection, input.socket.isClient))?.fail(CODES[input.reason]);
-  else if (input.kind === 'packet' && input.packet.kind !== 'udp')
-    endpoints.get(toKey(input.packet.connection, !input.packet.isClient))?.receive(input.packet, input.hasMore);
+  else if (input.kind === 'packet' && input.packet.kind !== 'udp') dispatch(input.packet, input.hasMore);
 });
 
-export function listLocalAddresses(): SocketAddress[] {
-  return Array.from(endpoints.values(), ({ route }) => ({ address: route.from, port: route.fromPort }));
+function dispatch(segment: TcpSegment, hasMore?: boolean): void {
+  const { kind, connection, isClient, $route } = segment;
+  const id = { connection, isClient: !isClient };
+  const endpoint = endpoints.get(toKey(connection, id.isClient));
+  if (kind === 'tcp-syn') findEndpoint(reverseRoute($route))?.becomeServer(id);
+  else if (endpoint !== undefined) endpoint.receive(segment, hasMore);
+  else if (kind === 'tcp-ack') {
+    const accepted = new Endpoint(id, reverseRoute($route));
+    const listener = [...listeners].find((each) => accepts(each, $route.to, $route.toPort));
+    // The server may have closed during the handshake.
+    if (listener === undefined) accepted.close(true);
+    else listener.accept(accepted);
+  }
+}
+
+/** The endpoint that sends on this route. */
+export function findEndpoint(route: Route): Endpoint | undefined {
+  const reverse = reverseRoute(route);
+  return [...endpoints.values()].find((each) => isReverseOf(each.route, reverse));
+}
+
+/**
+ * The addresses that a socket cannot bind. Node binds with SO_REUSEADDR, so it may share the port of
+ * any other socket that it has bound, unless that one listens. A free port is one that nobody uses.
+ */
+export function listTakenAddresses(wantedPort: number): SocketAddress[] {
+  const taken = [...endpoints.values()].filter(({ isBound }) => wantedPort === 0 || !isBound);
+  return [...listeners, ...taken.map(({ route }) => ({ address: route.from, port: route.fromPort }))];
 }
 
 export class Endpoint {
   /** Of the segments that it sends. */
   readonly route: Route;
-  readonly #id: SocketId;
+  /** False if `connect` has chosen its port, without a `localPort` or `localAddress`. */
+  readonly isBound: boolean;
+  #id: SocketId;
+  /** Its keys in `endpoints`: two after a simultaneous open. */
+  readonly #keys: string[] = [];
   #error: ErrorCode | null = null;
   #connecting: { readonly done: (error: ErrorCode | null) => void; readonly timer: unknown } | null = null;
   #keepAlive: ReturnType<typeof setInterval> | null = null;
@@ -60,10 +100,23 @@ export class Endpoint {
   /** The rest of a write that waits for a window update. */
   #blocked: { readonly data: Buffer; readonly done: (error?: Error) => void; readonly timer: unknown } | null = null;
 
-  constructor(id: SocketId, route: Route) {
+  constructor(id: SocketId, route: Route, isBound = true) {
     this.#id = id;
     this.route = route;
-    endpoints.set(toKey(id.connection, id.isClient), this);
+    this.isBound = isBound;
+    this.#register();
+  }
+
+  #register(): void {
+    const key = toKey(this.#id.connection, this.#id.isClient);
+    this.#keys.push(key);
+    endpoints.set(key, this);
+  }
+
+  /** In a simultaneous open, the peer's SYN has arrived first. Its ACK will complete `connect`. */
+  becomeServer(id: SocketId): void {
+    this.#id = id;
+    this.#register();
   }
 
   connect(done: (error: ErrorCode | null) => void): void {
@@ -107,7 +160,7 @@ export class Endpoint {
   /** Closing with unread data resets the connection too (RFC 2525, 2.17). */
   close(resets: boolean): void {
     this.#send(resets || this.#unread !== '' || this.#connecting !== null ? 'tcp-reset' : 'tcp-close');
-    endpoints.delete(toKey(this.#id.connection, this.#id.isClient));
+    for (const key of this.#keys) endpoints.delete(key);
     clearTimeout(this.#connecting?.timer);
     this.setKeepAlive(null);
     this.#reader = null;
@@ -118,7 +171,7 @@ export class Endpoint {
   /** @param hasMore whether more data has piled up behind this segment. One read takes all of it. */
   receive({ kind, data = '', offset = 0 }: TcpSegment, hasMore = false): void {
     this.#keepAlive?.refresh();
-    if (kind === 'tcp-syn-ack') this.#finishConnect();
+    if (kind === 'tcp-syn-ack' || kind === 'tcp-ack') this.#finishConnect();
     else if (kind === 'tcp-window') {
       this.#windowEnd = offset + WINDOW_BYTES;
       this.#resumeWrite();

@@ -47,6 +47,19 @@ async function pair(clientOptions = {}, serverOptions = {}) {
   return { a, b, server, port };
 }
 
+/** A port that no socket uses. */
+async function findFreePort() {
+  const { server, port } = await listen();
+  await next(server.close(), 'close');
+  return port;
+}
+
+/** Whether a connection opens, or a server listens. The socket stays open. */
+const attempt = (socket) =>
+  Promise.race([failure(socket), ...['connect', 'listening'].map((name) => next(socket, name).then(() => name))]);
+const connectFrom = (localPort, port, more) => attempt(net.connect({ host, port, localPort, ...more }));
+const listenAt = (port) => attempt(net.createServer().listen(port, host));
+
 /** What both ends see after an action. */
 const both =
   (act, ...options) =>
@@ -235,6 +248,44 @@ module.exports = {
     const error = await failure(other.listen({ port, host }));
     server.close();
     return [error, await callBack((done) => other.listen(port, host, 5, done))];
+  },
+  async 'localPort: the port of a server is taken, except at another address'() {
+    const [own, other] = [await listen(), await listen()];
+    return [
+      await connectFrom(own.port, other.port),
+      await connectFrom(own.port, other.port, { localAddress: '127.0.0.2' }),
+    ];
+  },
+  async 'localPort: one port connects to two servers, but to each only once'() {
+    const [first, second, port] = [await listen(), await listen(), await findFreePort()];
+    return [
+      await connectFrom(port, first.port),
+      await connectFrom(port, second.port),
+      await connectFrom(port, first.port),
+    ];
+  },
+  async 'localPort: a server can listen on it afterwards, as hole punching needs'() {
+    const [other, port] = [await listen(), await findFreePort()];
+    return [await connectFrom(port, other.port), await listenAt(port), await attempt(net.connect(port, host))];
+  },
+  async 'localPort: a port that connect has chosen is taken'() {
+    const [{ a }, other] = [await pair(), await listen()];
+    return [await connectFrom(a.localPort, other.port), await listenAt(a.localPort)];
+  },
+  async 'localPort: the port of a closed server is free, although its connection is open'() {
+    const [{ server, port }, other] = [await pair(), await listen()];
+    server.close();
+    return [await connectFrom(port, other.port), await listenAt(port)];
+  },
+  async 'a simultaneous open: a socket connects to its own port, and reads what it writes'() {
+    const port = await findFreePort();
+    return watch(net.connect({ host, port, localPort: port }).end('echo'));
+  },
+  async 'two sockets of one host that connect to each other are refused'() {
+    const { server, port: one } = await listen();
+    const other = await findFreePort();
+    await next(server.close(), 'close');
+    return Promise.all([connectFrom(one, other), connectFrom(other, one)]);
   },
   async 'maxConnections drops the next connection'() {
     const { server, port } = await pair();
