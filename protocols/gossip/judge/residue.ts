@@ -30,8 +30,10 @@ function shareOfSurvivorsMissed(update: VersionRecord, run: Run): number | undef
   const { metadata, madeAtUs } = update;
   const { origin } = metadata;
   const survivors = listStartsUs(run).findLastIndex((us) => us <= madeAtUs) + 1;
-  // Leaving this update out would keep only the complete ones.
-  if (survivors === 0) return reachedAfterUs(update, 100) === undefined ? shareOfAllMissed(update) : 0;
+  const hasOriginSurvived = run.world.alive(origin) && run.world.process(origin).startedAtUs <= madeAtUs;
+  // No other peer has survived. Leaving this update out would keep only the complete ones.
+  if (survivors === Number(hasOriginSurvived))
+    return reachedAfterUs(update, 100) === undefined ? shareOfAllMissed(update) : 0;
   const truth = get(run.judged.origins, origin) ?? EMPTY_HISTORY;
   const index = findVersionIndex(truth, metadata, firstMadeSince(truth, madeAtUs + 1));
   const informed = listInformedPeers(run).get(origin) ?? [];
