@@ -2,14 +2,16 @@
 
 import * as extensions from '../extensions/index.ts';
 import { isMemoryScarce, onOutOfMemory } from '../loader/process/memory.ts';
+import { attributeStrayError } from '../loader/process/stray-errors.ts';
 import { reportError, runProgram } from './program.ts';
 import { EXIT } from './shell/exit-code.ts';
 import { processShell } from './shell/shell.ts';
 import { optimizeFully, restoreV8, tuneV8, tuneV8For } from './shell/v8.ts';
 
 const shell = processShell(extensions);
-// Errors in streams and timers reach no `await`, so they are reported here.
-process.on('uncaughtException', end);
+// Errors in streams, timers and forgotten promises reach no `await`, so they are reported here.
+for (const event of ['uncaughtException', 'unhandledRejection'])
+  process.on(event, (error) => end(attributeStrayError(error)));
 
 // The guard takes a tenth of a second to install, so it waits until it may be needed.
 const guardMemory = once(() => onOutOfMemory(end));

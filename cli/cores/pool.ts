@@ -8,6 +8,7 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { Piscina } from 'piscina';
 import { InputError } from '../../loader/process/errors.ts';
+import { attributeStrayError } from '../../loader/process/stray-errors.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import { parseInteger } from '../commands/options.ts';
 import { MODULE_OPTIONS } from '../shell/modules.ts';
@@ -32,10 +33,17 @@ export interface PoolOptions<Task, Result> {
   readonly fatal: (task: Task, message: string) => Result;
 }
 
+/** What `import-worker.cjs` returns for a task. */
+interface Finished<Result> {
+  readonly result: Result;
+  /** The first error in the thread that nothing has caught, if there was one. */
+  readonly strayErrors: readonly unknown[];
+}
+
 export class Pool<Task, Result> {
   /** Threads that crashed and were replaced. */
   crashes = 0;
-  private readonly piscina: Piscina<Task, Result>;
+  private readonly piscina: Piscina<Task, Finished<Result>>;
   private readonly workers: number;
   private readonly fatal: PoolOptions<Task, Result>['fatal'];
   private closing: Promise<void> | null = null;
@@ -88,7 +96,9 @@ export class Pool<Task, Result> {
   async runOne(task: Task): Promise<Result | null> {
     for (let attempt = 1; this.closing === null; attempt++) {
       try {
-        return await this.piscina.run(task);
+        const { result, strayErrors } = await this.piscina.run(task);
+        if (strayErrors.length > 0) throw attributeStrayError(strayErrors[0]);
+        return result;
       } catch (error) {
         if (this.closing !== null) break;
         if (!isThreadCrash(error)) throw error;
