@@ -12,7 +12,7 @@ import { readableState } from '../../sim/steps/text.ts';
 import { CheckError } from '../../sim/tools/model-check/check-error.ts';
 import { type CheckedModel, type CheckProgress, modelCheck } from '../../sim/tools/model-check/model-check.ts';
 import type { Model } from '../../sim/tools/model-check/moves.ts';
-import { checkedProperties, type SearchResult } from '../../sim/tools/model-check/search.ts';
+import { checkedProperties, type PathStep, type SearchResult } from '../../sim/tools/model-check/search.ts';
 import type { ModelOptions } from '../../sim/tools/model-check/start.ts';
 import { ModelWorld } from '../../sim/tools/model-check/world.ts';
 import type { CheckOptions } from '../commands/failures.ts';
@@ -120,8 +120,13 @@ function noViolationLines(
 
 const STATE_CHARACTERS = 300;
 
+const SLOW_PROCESSES =
+  'Each process gets its timers in order, but check has no clock: a run may need a pause or a slow message between two moves.';
+
+const isOfTimer = ({ move }: PathStep) => move.kind === 'fire';
+
 function counterexampleLines(
-  { property, violation, at }: NonNullable<SearchResult['found']>,
+  { property, violation, at, path: moves }: NonNullable<SearchResult['found']>,
   path: readonly string[],
   { plan, nowUs }: Model,
   { palette, width }: Layout,
@@ -144,6 +149,7 @@ function counterexampleLines(
     '',
     palette.heading(`  ${counted(path.length, 'move')} from the state at ${formatDuration(nowUs)}`),
     ...steps,
+    ...(moves.some(isOfTimer) ? paragraph(SLOW_PROCESSES, 2, width).map(palette.dim) : []),
     ...(states.length === 0 ? [] : ['', palette.heading('  States after the last move'), ...states]),
   ];
 }

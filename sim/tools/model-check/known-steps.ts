@@ -9,6 +9,7 @@ import { deepFreeze, isImmutable } from '../../engine/processes/freeze.ts';
 import type { Draws, ScriptedRandom } from './choices.ts';
 import { Hash } from './hash.ts';
 import { hashProcess, type ModelProcess } from './state.ts';
+import type { Delays } from './timer-order.ts';
 
 export interface Transition {
   /** The very state that the step began with, because judges compare parts of states by identity. */
@@ -16,6 +17,8 @@ export interface Transition {
   /** The process with its new state, before the effects; null if the state is the same. */
   readonly after: ModelProcess | null;
   readonly effects: readonly Effect[];
+  /** Of the timers and timeouts that it sets, in each extreme case. None if it sets none. */
+  readonly delays: readonly Delays[];
 }
 
 /** Limits the memory for a protocol whose local states rarely repeat. */

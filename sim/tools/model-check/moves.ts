@@ -1,4 +1,5 @@
 /** The possible moves in a state of the model, and the states that they lead to. */
+import { sumOf } from '../../base/collections.ts';
 import type { Address } from '../../contract/protocol-types.ts';
 import { SetupError } from '../../contract/system.ts';
 import { FAULTS } from '../../faults/kinds.ts';
@@ -11,9 +12,11 @@ import {
   type ModelProcess,
   type ModelRequest,
   type ModelState,
+  type ModelTimer,
   stateHash,
 } from './state.ts';
 import { canAffect, listTargets } from './targets.ts';
+import { afterExpiry, canBeNext, isBefore, timeoutName, timerName } from './timer-order.ts';
 import { ModelWorld } from './world.ts';
 
 /** An action of the scenario, which can happen once, at any time. */
@@ -23,14 +26,8 @@ export interface ModelAction {
   readonly place: SourceLocation | null;
 }
 
-export interface Bounds {
-  /** How often each kind of timer of each process may fire. */
-  readonly rounds: number;
-}
-
 export interface Model extends ModelContext {
   readonly actions: readonly ModelAction[];
-  readonly bounds: Bounds;
   /** Whether a draw of `start` at time 0 had too many values to try them all. */
   readonly isStartTruncated: boolean;
 }
@@ -56,14 +53,16 @@ export function enabledMoves(at: ModelState, model: Model): readonly Move[] {
     if (processes[each.to].status === 'up' || !isAwaited(each, at)) moves.push({ kind: 'deliver', message });
   });
   requests.forEach((each, request) => {
-    if (each.failure !== null) moves.push({ kind: 'fail', request });
+    const isDue = canBeNext(timeoutName(each.id), processes[each.from]);
+    if (each.failure === 'timeout' ? isDue : each.failure !== null) moves.push({ kind: 'fail', request });
     if (each.mayReset) moves.push({ kind: 'reset', request });
-    if (left.timeouts > 0 && canTimeOutEarly(each, at)) moves.push({ kind: 'timeout', request });
+    if (isDue && left.timeouts > 0 && canTimeOutEarly(each, at)) moves.push({ kind: 'timeout', request });
   });
-  for (const { address, restarts, timers, fired } of processes) {
+  for (const process of processes) {
+    const { address, restarts, timers } = process;
     if (restarts) moves.push({ kind: 'restart', address });
-    timers.forEach(({ timer }, index) => {
-      if ((fired[timer.kind] ?? 0) < model.bounds.rounds) moves.push({ kind: 'fire', address, timer: index });
+    timers.forEach((timer, index) => {
+      if (canFire(timer, process, at, model)) moves.push({ kind: 'fire', address, timer: index });
     });
   }
   const world = new ModelWorld(at, model.plan, model.nowUs);
@@ -74,6 +73,27 @@ export function enabledMoves(at: ModelState, model: Model): readonly Move[] {
     if (left.duplicates > 0 && canBeDuplicated(each, at, model)) moves.push({ kind: 'duplicate', message });
   });
   return moves;
+}
+
+const nameOf = ({ timer, id }: ModelTimer) => timerName(timer.kind, id);
+
+/**
+ * A timer that has had its rounds still fires if it stands in the way of another timer or of a
+ * timeout. That ends, because it gets only one such turn, and one more for each round of another kind.
+ */
+function canFire(timer: ModelTimer, process: ModelProcess, at: ModelState, { bounds: { rounds } }: Model): boolean {
+  const { timers, countdowns, fired } = process;
+  const countFired = (each: ModelTimer) => fired[each.timer.kind] ?? 0;
+  if (!canBeNext(nameOf(timer), process)) return false;
+  if (countFired(timer) < rounds) return true;
+  if (countFired(timer) > sumOf(Object.values(fired), (count) => Math.min(count, rounds))) return false;
+  const mayTimeOut = ({ from, failure }: ModelRequest) =>
+    from === process.address && (failure === 'timeout' || at.left.timeouts > 0);
+  const waiting = [
+    ...timers.filter((each) => countFired(each) < rounds).map(nameOf),
+    ...at.requests.filter(mayTimeOut).map(({ id }) => timeoutName(id)),
+  ];
+  return countdowns.some((own) => own.name === nameOf(timer) && waiting.some((other) => isBefore(own, other)));
 }
 
 function isAwaited(message: ModelMessage, { requests }: ModelState): boolean {
@@ -162,7 +182,8 @@ function carryOut(draft: StateBuilder, move: Move, model: Model, random: Scripte
       const { timer } = process.timers[move.timer];
       const fired = { ...process.fired, [timer.kind]: (process.fired[timer.kind] ?? 0) + 1 };
       const timers = process.timers.toSpliced(move.timer, 1);
-      draft.put({ ...process, timers, fired });
+      const countdowns = afterExpiry(process.countdowns, nameOf(process.timers[move.timer]));
+      draft.put({ ...process, timers, countdowns, fired });
       draft.deliverInput(move.address, { kind: 'timer', timer });
       return;
     }
@@ -179,8 +200,10 @@ function carryOut(draft: StateBuilder, move: Move, model: Model, random: Scripte
         requests: requests.filter((each) => each !== request),
         left: move.kind === 'timeout' ? { ...left, timeouts: left.timeouts - 1 } : left,
       }));
-      const { from, to, tag } = request;
-      draft.deliverInput(from, { kind: 'failure', to, reason: failureReason(move.kind, request), tag });
+      const { id, from, to, tag } = request;
+      const [client, reason] = [state.processes[from], failureReason(move.kind, request)] as const;
+      if (reason === 'timeout') draft.put({ ...client, countdowns: afterExpiry(client.countdowns, timeoutName(id)) });
+      draft.deliverInput(from, { kind: 'failure', to, reason, tag });
       return;
     }
     case 'restart':

@@ -2,13 +2,14 @@
  * A state of the model: the processes, the messages in flight, and the events that are still
  * allowed. States are immutable; a new state shares the unchanged parts of the old one.
  *
- * The model has no time, so it cannot show effects of waiting, and timers fire in any order. It
- * also has no latency, bandwidth or partitions.
+ * The model has no clock, so it cannot show effects of waiting; `timer-order.ts` keeps each process's
+ * timers in order. It also has no latency, bandwidth or partitions.
  */
 
 import type { Address, Kinded, RequestId } from '../../contract/protocol-types.ts';
 import type { OperationRecord, ProcessStatus } from '../../contract/world.ts';
 import { Hash, hashOnce } from './hash.ts';
+import type { Countdown } from './timer-order.ts';
 
 export interface ModelState {
   readonly processes: readonly ModelProcess[];
@@ -35,6 +36,8 @@ export interface ModelProcess {
   readonly state: unknown;
   readonly durable: unknown;
   readonly timers: readonly ModelTimer[];
+  /** When its timers and the timeouts of its requests can be due. */
+  readonly countdowns: readonly Countdown[];
   /** How often each kind of timer has fired. */
   readonly fired: Readonly<Record<string, number>>;
   /** Number of its requests so far, for their ids, which must not depend on other processes. */
@@ -114,6 +117,10 @@ export const hashProcess = hashOnce((process: ModelProcess, hash) => {
   hash.addInteger(process.requestCount).addInteger(process.restarts ? 1 : 0);
   hash.addInteger(timers.length);
   for (const { timer, id } of timers) hash.addValue(timer).addValue(id);
+  for (const { leftUs, lagsUs } of process.countdowns) {
+    hash.addValue(leftUs);
+    for (const other in lagsUs) hash.addText(other).addValue(lagsUs[other]);
+  }
   for (const kind in fired) hash.addText(kind).addInteger(fired[kind]);
 });
 

@@ -107,7 +107,7 @@ test('a new process is down and has nothing until it starts', () => {
   const address = draft.spawn({ role: 'stub', name: null, host: null, boot: 'new' });
   expect(draft.state.processes[address]).toEqual({
     ...{ address: 2, name: 'stub-2', role: 'stub', host: 'stub-2', boot: 'new', status: 'down' },
-    ...{ incarnation: 0, state: null, durable: null, timers: [], fired: {}, requestCount: 0 },
+    ...{ incarnation: 0, state: null, durable: null, timers: [], countdowns: [], fired: {}, requestCount: 0 },
   });
 });
 
