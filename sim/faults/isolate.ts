@@ -1,3 +1,4 @@
+import type { Address } from '../contract/protocol-types.ts';
 import { durationText } from '../scenario/language/quantities.ts';
 import { selectorText } from '../scenario/selector.ts';
 import { defineFault } from './fault.ts';
@@ -17,15 +18,15 @@ export const isolate = defineFault({
   endedBy: 'heal',
   outage: 'cut',
   inject({ who, answers, forUs }, run) {
-    // A process that joins an isolated region is outside.
+    // A process that joins an isolated region is outside, but one that joins an isolated host is inside.
     const [inside, { admits: _, ...outside }] = run.sides([who, [{ kind: 'rest' }]]);
     if (inside.addresses.size === 0) return Number(run.impossible('no process matches'));
     // Each node is a side of its own, so they cannot reach each other either.
-    const alone = [...inside.addresses].map((address) => ({
-      ...outside,
-      addresses: new Set([address]),
-      newcomers: false,
-    }));
+    const alone = [...inside.addresses].map((address) => {
+      const host = inside.namedHostOf?.(address);
+      const admits = (newcomer: Address) => host !== undefined && inside.namedHostOf?.(newcomer) === host;
+      return { ...outside, addresses: new Set([address]), newcomers: false, admits };
+    });
     const cut = { sides: [...alone, outside], oneWay: false, answers };
     return run.cut(cut, forUs, 'no message tried to reach or leave them');
   },

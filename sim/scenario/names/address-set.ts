@@ -10,6 +10,8 @@ export interface AddressSet {
   readonly predecessorOf?: (address: Address) => Address | undefined;
   /** Decides about other newcomers, unless it returns undefined. */
   readonly admits?: (address: Address) => boolean | undefined;
+  /** The host of a process, if one of the fault's selectors names that host. */
+  readonly namedHostOf?: (address: Address) => string | undefined;
 }
 
 export function contains(set: AddressSet, address: Address): boolean {
