@@ -40,3 +40,10 @@ describe('an update with nobody to reach', () => {
 test('on a silent network, the report says that no update reached all peers', () => {
   expect(spreadOf({ network: { loss: 1 } }).sentence).toMatch(/^0 of \d+ reached all peers(;|$)/);
 });
+
+test('results without metadata of other peers do not count as up to date', () => {
+  const listMeasures = (loss: number) =>
+    spreadOf({ network: { loss }, workload: { whoHas: '1/s' } }).run.report.measures.map(({ name }) => name);
+  expect(listMeasures(0)).toContain('versions behind');
+  expect(listMeasures(1)).not.toContain('versions behind');
+});
