@@ -138,6 +138,8 @@ test('a counterexample has a wrapped message, numbered moves, and the beginning 
     <heading>  2 moves from the state at 0us</>
         1. greeter-0: beat
         2. greeter-0: beat
+    <dim>  Each process gets its timers in order, but check has no clock: a run may need</>
+    <dim>  a pause or a slow message between two moves.</>
 
     <heading>  States after the last move</>
         greeter-0: xxx…

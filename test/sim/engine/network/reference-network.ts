@@ -4,6 +4,7 @@
  */
 
 export const RTO_MS = 20;
+export const LATENCY_MS = 2;
 
 export interface Fault {
   readonly kind: 'partition' | 'oneWay' | 'isolate' | 'loss' | 'bandwidth' | 'heal' | 'crash' | 'crashHost' | 'leave';
@@ -32,6 +33,8 @@ export interface Flow {
   readonly startMs: number;
   /** When its request times out. */
   readonly deadlineMs: number;
+  /** When its receiver starts, if that was not running at `startMs`; Infinity if it never does. */
+  receiverStartsMs: number | null;
 }
 
 interface FlowState extends Flow {
@@ -96,13 +99,23 @@ function fillLinks(setup: Setup, flows: readonly Flow[], ms: number): ReadonlyMa
   return rates;
 }
 
+function isHostDown({ faults }: Setup, host: number, ms: number): boolean {
+  return faults.some(
+    ({ kind, from, atMs, forMs }) => kind === 'crashHost' && from === host && atMs < ms && ms < atMs + forMs,
+  );
+}
+
 function applyFaults(setup: Setup, flow: FlowState, ms: number): void {
   const { from, to, transport, stall } = flow;
   for (const { kind, from: process } of setup.faults.filter(({ atMs }) => atMs === ms && ms > flow.startMs)) {
     if (kind !== 'crash' && kind !== 'crashHost' && kind !== 'leave') continue;
+    if (process === to && ms < (flow.receiverStartsMs ?? 0) && (kind !== 'crashHost' || isHostDown(setup, to, ms)))
+      continue;
     if (process === from && kind === 'leave' && transport !== 'request') flow.hasSenderExited = true;
     if (process === to || (process === from && (kind === 'crashHost' || !flow.hasSenderExited))) flow.isAborted = true;
   }
+  // The receiver has missed the first packet.
+  if (ms === flow.receiverStartsMs && ms > flow.startMs + LATENCY_MS) flow.isAborted = true;
   if (transport === 'datagram') flow.isAborted ||= passRate(setup, from, to, ms) === 0;
   else if (ms >= flow.deadlineMs) flow.isAborted = true;
   else if (stall === null || stall.probeMs === ms) {
