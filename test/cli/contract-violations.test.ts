@@ -45,7 +45,7 @@ describe('a machine that throws', () => {
     expect(out).toContain("n1 threw on datagram: Cannot read properties of undefined (reading 'next')");
     expect(out).toContain('on: n0 → n1: hello');
     expect(out).toMatch(/at wrongTurn \(test\/cli\/violating-system\.ts:\d+:\d+\)/);
-    expect(out).not.toMatch(/sim\/engine|defect/);
+    expect(out).not.toMatch(/sim\/(engine|observers|simulation)|defect/);
     expect(out.trimEnd().split('\n').slice(-2).join(' ')).toContain(
       'the system violated the contract rule "no exception"',
     );

@@ -29,7 +29,9 @@ expect: { lookups correct: 100% }
 
 /** The nearest callers outside the engine. */
 function findCallers(): string {
-  const frames = new Error().stack.split('\n').filter((line) => !/sim\/engine|node_modules|\.test\.ts/.test(line));
+  const frames = new Error().stack
+    .split('\n')
+    .filter((line) => !/sim\/(engine|simulation)|node_modules|\.test\.ts/.test(line));
   return frames.slice(1, 5).join('\n');
 }
 

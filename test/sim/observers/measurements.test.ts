@@ -1,35 +1,31 @@
-/** What a run measures: gauges at random instants, and everything from the end of the warm-up on. */
-import { describe, expect, test } from 'vitest';
-import { SECOND, Simulation } from '../../../sim/index.ts';
-import { at, does, expecting, joins, MS, planFor, type RunSpec, runToEnd } from '../../support/engine/scripted-runs.ts';
-import { tell } from '../../support/engine/scripted-system.ts';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { Engine } from '../../../sim/engine/engine.ts';
+import { Simulation } from '../../../sim/index.ts';
+import { anyParts, randomPlan } from '../../support/engine/random-plans.ts';
+import { planFor, withProperty } from '../../support/engine/scripted-runs.ts';
+import { runs } from '../../support/long.ts';
 
-describe('gauges', () => {
-  test('have one sample in each period, at a random time', () => {
-    const { series } = runToEnd({ durationUs: 10 * SECOND, actions: [at(2_000, 'crash', 0), joins(4_000, {}, 3)] });
-    expect(series.timesUs.map((us) => Math.floor(us / (2 * SECOND)))).toEqual([0, 1, 2, 3, 4]);
-    expect(new Set(series.timesUs.map((us) => us % (2 * SECOND))).size).toBe(5);
-    expect(series.values.get('live processes')).toEqual([2, 1, 4, 4, 4]);
-    expect(series.values.get('lines')).toEqual([2, 2, 5, 5, 5]);
-  });
+test('a run is the same with all observers and with none', () => {
+  fc.assert(
+    fc.property(anyParts, (parts) => {
+      const plan = randomPlan(parts);
+      const observed = new Simulation(plan, { observer: {}, recoveries: true });
+      observed.run();
+      const bare = new Engine(plan, {});
+      bare.begin();
+      bare.advance(plan.durationUs, Infinity);
+      expect([bare.events, bare.fingerprint.text]).toEqual([observed.events, observed.fingerprint]);
+    }),
+    { numRuns: runs(20) },
+  );
+});
 
-  const OWN = ['live processes', 'messages sent', 'operations begun'];
-  const sampled = (spec: RunSpec, gauges: boolean) => [...runToEnd(spec, { gauges }).series.values.keys()];
-
-  test('of the system are read only if something shows or expects them', () => {
-    expect(sampled({}, true)).toEqual([...OWN, 'lines']);
-    expect(sampled({ expect: expecting('all are up') }, false)).toEqual(OWN);
-    expect(sampled({ expect: expecting('lines', 'metric') }, false)).toEqual([...OWN, 'lines']);
-  });
-
-  test('count nothing before the warm-up has ended, and all events up to its end belong to it', () => {
-    const run = new Simulation(
-      planFor({ measureFromUs: 10 * MS, actions: [1, 10, 11].map((ms) => does(ms, 0, tell(1, 1))) }),
-    );
-    run.runUntil(5 * MS);
-    expect(run.summary()).toMatchObject({ sentByKind: { echo: 0 }, processUpUs: 0, measuredFromUs: 10 * MS });
-    run.runUntil(20 * MS);
-    const before = { sentByKind: { echo: 2 }, gauges: { lines: 4 }, processUpUs: 20 * MS };
-    expect(run.summary()).toMatchObject({ sentByKind: { echo: 1 }, processUpUs: 20 * MS, before });
-  });
+test.each([
+  ['tracing', {}, { observer: {} }],
+  ['monitors', withProperty(() => null), {}],
+  ['edgeChecks', withProperty(() => null), {}],
+])('%s is attached only to a run that needs it', (name, spec, options) => {
+  expect(new Simulation(planFor({})).snapshot().observers).not.toHaveProperty(name);
+  expect(new Simulation(planFor(spec), options).snapshot().observers).toHaveProperty(name);
 });

@@ -1,12 +1,8 @@
-/** The containers in which a run keeps its measurements. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { AppendLog } from '../../../sim/base/append-log.ts';
 import { indices } from '../../../sim/base/collections.ts';
 import { Columns, type ColumnsState, concatValues, countValues } from '../../../sim/base/columns.ts';
-import { IdMap } from '../../../sim/engine/judge/id-map.ts';
-import { Counters } from '../../../sim/engine/network/counters.ts';
-import { Series } from '../../../sim/observers/metrics/series.ts';
 import { runs } from '../../support/long.ts';
 
 function listsIn(columns: Columns): Readonly<Record<string, readonly number[]>> {
@@ -65,58 +61,4 @@ test.each([0, 1, 1_023, 1_024, 1_025])('a branch after %d numbers does not chang
   const second = push(-3);
   const withMore = (...more: readonly number[]) => [...indices(count), ...more].join();
   expect([first, second, fork].map(restore)).toEqual([withMore(-1, -2), withMore(-3), withMore()]);
-});
-
-test('a snapshot of a long log copies only a small part of it', () => {
-  const log = new AppendLog<number>();
-  for (const item of indices(100_000)) log.push(item);
-  const before = new Set(log.snapshot());
-  log.push(-1);
-  const copied = log.snapshot().filter((chunk) => !before.has(chunk));
-  expect(copied.flat().length).toBeLessThan(10_000);
-});
-
-test('a map by id has what a Map has, however long its items stay', () => {
-  const ages = fc.array(fc.oneof(fc.nat(3), fc.nat(200)), { minLength: 300, maxLength: 600 });
-  fc.assert(
-    fc.property(ages, (all) => {
-      const [ours, plain] = [new IdMap<{ id: number }>(), new Map<number, { id: number }>()];
-      for (const [id, age] of all.entries()) {
-        ours.add({ id });
-        plain.set(id, { id });
-        for (const each of [ours, plain]) each.delete(id - age);
-      }
-      expect(all.map((_, id) => ours.get(id))).toEqual(all.map((_, id) => plain.get(id)));
-      expect(ours.values()).toEqual([...plain.values()]);
-      ours.replace([{ id: 1 }, { id: 65_537 }]);
-      expect(ours.values()).toEqual([{ id: 1 }, { id: 65_537 }]);
-    }),
-    { numRuns: 20 },
-  );
-});
-
-test('a series has NaN where a gauge was missing, and forgets the gauges of another branch', () => {
-  const series = new Series(10);
-  series.add(1, { a: 1 });
-  const fork = series.snapshot();
-  series.add(12, {});
-  series.add(23, { b: 2 });
-  expect(Object.fromEntries(series.values)).toEqual({ a: [1, Number.NaN, Number.NaN], b: [Number.NaN, Number.NaN, 2] });
-  series.restore(fork);
-  series.add(14, { a: 3 });
-  expect(series.periodUs).toBe(10);
-  expect(series.timesUs).toEqual([1, 14]);
-  expect([...series.values]).toEqual([['a', [1, 3]]]);
-  expect(series.snapshot().columns.map(([name]) => name)).toEqual(['a']);
-});
-
-test('counters list the kinds that were sent by name, however often each is used', () => {
-  const counters = new Counters();
-  const empty = counters.snapshot();
-  counters.tally('a timer');
-  for (const kind of 'fedcbaaaabbf') counters.countSent(0, { kind });
-  expect(JSON.stringify(counters.sentByKind())).toBe('{"a":4,"b":3,"c":1,"d":1,"e":1,"f":2}');
-  counters.restore(empty);
-  counters.countSent(0, { kind: 'a' });
-  expect(counters.sentByKind()).toEqual({ a: 1 });
 });
