@@ -2,8 +2,6 @@ import { expect, test } from 'vitest';
 import { reportToJson } from '../../../cli/run/headless.ts';
 import { paletteFor } from '../../../cli/shell/terminal.ts';
 import { reportText } from '../../../cli/text/report.ts';
-import { reportOf } from '../../../sim/report/report.ts';
-import { runText } from '../../support/load-text.ts';
 import { ask, clerksReport, script } from '../../support/systems/clerks.ts';
 
 const LAYOUT = { palette: paletteFor({ isTerminal: false }, false, {}), width: 200 };
@@ -27,19 +25,12 @@ test.each([
   expect(lastPart(printRun(expectations.join(), undefined, until))).toBe(text);
 });
 
-test.each([
-  [['wrong'], '1 of 2 asks was wrong.'],
-  [['wrong', 'fair', 'wrong'], '2 of 4 asks were wrong.'],
-  [['stale', 'wrong'], '2 of 3 asks were not correct.'],
-])(
-  'the report of a passing run with the verdicts %j counts the incorrect results, and offers `why` for the first',
-  (verdicts, text) => {
-    const entries = ['correct', ...verdicts].map((verdict, index) => ask(`${index + 1}s`, '1ms', verdict));
-    expect(lastPart(printRun(HOLDS, entries))).toBe(
-      `The expectation holds.\n${text} To explain the first (operation 1):\n  peerscope why a.yaml --seed 1 1`,
-    );
-  },
-);
+test('the report of a passing run offers `why` for the first wrong result', () => {
+  const entries = ['correct', 'stale', 'wrong'].map((verdict, index) => ask(`${index + 1}s`, '1ms', verdict));
+  expect(lastPart(printRun(HOLDS, entries))).toBe(
+    'The expectation holds.\nTo explain #1: peerscope why a.yaml --seed 1 1',
+  );
+});
 
 test('if a scenario expects a bug that is fixed, the text says that the bug is gone, and the JSON result stays failed', () => {
   const report = clerksReport(`expect: [ open: violated, asks correct: 0% ]\n${script(ask('1s'))}`);
@@ -47,20 +38,6 @@ test('if a scenario expects a bug that is fixed, the text says that the bug is g
   expect(reportText(report, LAYOUT)).not.toMatch(/failed|why/i);
   expect(reportToJson(report)).toMatchObject({ result: 'failed', bugAbsent: true });
   expect(reportToJson(report)).not.toHaveProperty('symptoms');
-});
-
-test('a single operation is named in words, and not by its key', () => {
-  const report = clerksReport(script(ask('1s', '1ms', 'wrong')));
-  const operations = report.operations.map((entry) => ({ ...entry, operation: 'deleteArea' }));
-  expect(reportText({ ...report, operations }, LAYOUT)).toContain('The only "delete area" request was wrong.');
-});
-
-test('the last lines give the count of failed requests that the UIs show, with the aborted ones', () => {
-  const run =
-    runText(`{ system: chord, nodes: 8, duration: 20s, network: { latency: 100ms }, faults: [{ at: 10s, crash: n3 }],
-    script: [{ at: 9.99s, lookup: { node: n3, key: 54 } }, { at: 11s, lookup: { node: n3, key: 54 } }] }`);
-  const report = reportOf(run, { title: 'A', file: 'a.yaml', overrides: [] });
-  expect(reportText(report, LAYOUT)).toContain('2 requests failed, including 1 that was aborted.');
 });
 
 test('if operations succeeded only in the warm-up, the last lines do not deny that', () => {

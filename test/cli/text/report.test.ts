@@ -21,6 +21,11 @@ test('the head names the files that were read, and how the run ended early', () 
   `);
 });
 
+test('the head counts the participants by role, without those that never started', () => {
+  const run = { ...REPORT.run, roles: { peer: 6, server: 1, agent: 2 }, absent: { peer: 4 } };
+  expect(sectionsOf({ run })[0]).toContain('In 10s, 2 peers, 1 server and 2 agents took part; 4 more never started.');
+});
+
 test('the details count the processes by their status, and name the end of the warm-up', () => {
   const run = { ...REPORT.run, processes: { created: 1, up: 2, paused: 3, down: 0, gone: 4 } };
   expect([0, 1].map((measuredFromUs) => sectionOf('The run', { run, measuredFromUs }, { details: true }))).toEqual([
@@ -29,10 +34,12 @@ test('the details count the processes by their status, and name the end of the w
   ]);
 });
 
-test('a warning stands below the verdicts', () => {
-  expect(sectionOf('Verdicts', { operations: [], warnings: ['too short'] })).toBe(
-    '<heading>Verdicts</>\n<warning>  ! too short</>',
-  );
+test('a warning stands below the requests', () => {
+  expect(
+    sectionOf('Requests', { warnings: ['too short'] })
+      .split('\n')
+      .at(-1),
+  ).toBe('<warning>  ! too short</>');
 });
 
 describe('expectations', () => {

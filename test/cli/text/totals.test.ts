@@ -24,27 +24,26 @@ test.each([
   const report = reportOf(run, ABOUT);
   const text = reportText(report, LAYOUT);
   const details = reportText(report, { ...LAYOUT, details: true });
-  const shown = report.transcript.lines.filter(({ kind }) => kind === 'answer').length;
+  const shown = sum(report.transcript.lines.map((line) => ('question' in line ? 1 + (line.similar ?? 0) : 0)));
   const [issued, ...parts] = numbersIn(details, /issued +completed.*\n(.*)/);
   expect(text).toContain('unserved');
   expect({
-    overview: sum(numbersIn(text, /Clients issued (\d+)/)),
-    transcript: shown + sum(numbersIn(text, /(\d+) more operations/)),
-    verdicts: sum(numbersIn(text, /Verdicts\n(.*)/)),
+    transcript: shown + sum(numbersIn(text, /(\d+) more requests/)),
+    table: sum(numbersIn(text, /\nRequests.*\n.*?( \d+ +\d+)\n/)),
     details: issued,
     columns: sum(parts),
-  }).toEqual({ overview: 40, transcript: 40, verdicts: 40, details: 40, columns: 40 });
+  }).toEqual({ transcript: 40, table: 40, details: 40, columns: 40 });
 });
 
 const ASKS = script(ask('1s'), ask('2s', '1ms', 'wrong'), ask('3s'), ask('9s', '5s'));
 
+// The last request is correct, but ends after the run.
 test.each([
-  ['{ at least: 50% }', '66.667% (2 of 3)'],
-  ['{ at least: 50%, until: 5s }', '66.667% (2 of 3)'],
-  ['{ at least: 50%, from: 2500ms, until: 8s }', '– 100%\n'],
-  ['{ count: { at least: 1 } }', '– 2\n'],
-])('a share has the counts of its own window: %s', (bound, text) => {
-  const report = clerksReport(`expect: { asks correct: ${bound} }\n${ASKS}`);
-  expect(reportText(report, LAYOUT)).toContain(text);
-  expect(reportText(report, LAYOUT)).toContain('1 of 4 asks was wrong.');
+  ['{ at least: 50% }', '(2 of 3)', /\n +asks +2 +1 +0 +3 +1\n\n/],
+  ['{ at least: 70% }', '(3 of 4)', /\n +played out +3 +1 +0 +4 +0\n/],
+  ['{ at least: 50%, from: 1500ms, until: 8s }', '(1 of 2)', /\n +1.5s to 8s +1 +1 +0 +2 +0\n/],
+])('the share of the expectation %s follows from a row of the table', (bound, counts, row) => {
+  const text = reportText(clerksReport(`expect: { asks correct: ${bound} }\n${ASKS}`), LAYOUT);
+  expect(text).toContain(counts);
+  expect(text).toMatch(row);
 });

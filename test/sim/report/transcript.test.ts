@@ -33,10 +33,23 @@ describe('the transcript', () => {
     ]);
   });
 
-  test('has the first answer with each bad verdict, and all of the script, but no aborted example', () => {
+  test('has the first answer with each bad verdict, and all of the script', () => {
     const loads = [load(1, 20, '1ms'), load(2, 1, '1ms', 'wrong'), load(3, 1, '9ms', 'wrong'), load(4, 1, '1m')];
     const lines = `workload:\n${loads.join('')}faults: { at: 6s, crash: 0 }\n${script(ask('0s', '9ms'))}`;
-    expect(told(lines)).toEqual(['0s correct', '1s correct', '2s wrong', 'action: crash 0', 21]);
+    expect(told(lines)).toEqual(['0s correct', '2s wrong', '4s aborted', 'action: crash 0', 21]);
+  });
+
+  test('has the first bad result after each fault, which counts the others and names the last', () => {
+    const loads = [load(1, 21, '1ms', 'wrong'), load(3, 2, '1ms', 'wrong')];
+    const { lines } = buildTranscript(
+      clerksRun(`workload:\n${loads.join('')}faults: { at: 2s, crash: 1 }`),
+      SOME_RESULTS,
+    );
+    expect(lines).toMatchObject([
+      { id: 0, similar: 20, untilUs: lines[0].endUs + 20 * 10_000, lastAt: 'clerk-0' },
+      { kind: 'action' },
+      { id: 21, similar: 1 },
+    ]);
   });
 
   const MIXED = script(
@@ -63,7 +76,7 @@ describe('the transcript', () => {
   });
 
   test('has only answers if it is about wrong ones, or about some processes', () => {
-    expect(told(MIXED, 'wrong')).toEqual(['1s wrong', '5s unserved', 1]);
+    expect(told(MIXED, 'wrong')).toEqual(['1s wrong', '2s aborted', '5s unserved', 0]);
     expect(told(MIXED, 'all', ['clerk-1'])).toEqual(['2s aborted', '5s unserved', 1]);
     expect(told(MIXED, 'wrong', ['clerk-0'])).toEqual(['1s wrong', 1]);
     expect(told(MIXED, 'none')).toEqual([2]);

@@ -49,7 +49,7 @@ function recover(properties: readonly string[], countAt: string, expectations: s
   return recoveriesReport(run).recoveries;
 }
 
-const AT_THE_RESTART = [{ startUs: 2 * SECOND, recoveredUs: 3 * SECOND, state: '"is up" holds' }];
+const AT_THE_RESTART = [{ startUs: 2 * SECOND, recoveredUs: 3 * SECOND, state: '"is up" holds again' }];
 
 test.each(['always', 'violated', 'violated for good'])(
   'a property that is expected as `%s` and is false before the first fault is not its damage',
@@ -60,7 +60,7 @@ test.each(['always', 'violated', 'violated for good'])(
 
 test('an invariant that is violated after the fault prevents the recovery', () => {
   expect(recover(['is up', 'never counts'], '2.5s', 'never counts: always')).toMatchObject([
-    { recoveredUs: null, state: 'peer-0 has counted' },
+    { recoveredUs: null, state: '"never counts" is false: peer-0 has counted' },
   ]);
 });
 

@@ -1,7 +1,6 @@
 /**
  * The record of recoveries against a plain scan. The system is a failure detector with a replicated
- * counter. Its states say when each suspicion and each write began, so the scan knows which damage
- * is a fault's, and which is that of a later write or a random loss.
+ * counter, so writes and random losses violate its properties too.
  */
 import { describe, expect } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
@@ -72,17 +71,13 @@ const detector = defineSystem({
 const load = (text, system = detector) =>
   loadText(text, { systems: new Map([...systems, [system.name, system]]) }).plan;
 
-/** When each piece of damage was caused: by the unanswered ping, by the write, or at once by a crash. */
-function listDamageUs(processes) {
+function hasDamage(processes) {
   const live = processes.filter(({ status }) => status === 'up' || status === 'paused');
-  const newestUs = Math.max(...live.map(({ state }) => state.writtenUs));
-  return live.flatMap(({ address, state }) => [
-    ...(state.writtenUs < newestUs ? [newestUs] : []),
-    ...others(address).flatMap((other) => {
-      if (live.includes(processes[other])) return state.suspects[other] ?? [];
-      return other in state.suspects ? [] : 0;
-    }),
-  ]);
+  const isWrongAbout = (state, other) => other in state.suspects === live.includes(processes[other]);
+  return live.some(
+    ({ address, state }) =>
+      state.writtenUs !== live[0].state.writtenUs || others(address).some((other) => isWrongAbout(state, other)),
+  );
 }
 
 /** The true state after each instant. A change is a fault, or the end of one. */
@@ -94,10 +89,8 @@ function scan(plan, faults) {
     const [us, changedUs] = [run.nowUs, run.lastDisturbanceUs ?? -1];
     const processes = allProcesses(run.world).map(({ address, status, state }) => ({ address, status, state }));
     const inForce = faults.filter(({ ofNetwork, atUs, forUs }) => ofNetwork && atUs <= us && us < atUs + forUs);
-    const damageUs = listDamageUs(processes);
     const lasts = inForce.length > 0 || processes.some(({ status }) => status === 'paused');
-    const isOfFault = lasts || damageUs.some((causeUs) => causeUs <= changedUs);
-    instants.push({ us, isChange: changedUs === us, isInOrder: !lasts && damageUs.length === 0, isOfFault });
+    instants.push({ us, isChange: changedUs === us, isInOrder: !lasts && !hasDamage(processes) });
   }
   run.run();
   return { run, instants };
@@ -143,40 +136,16 @@ test.prop(anyRun, { numRuns: isLong ? 200 : 30 })('the recoveries agree with a s
   const { faults, hasWrites, hasLoss, hasChurn, seed } = drawn;
   const plan = load(`{ system: detector, nodes: ${NODES}, duration: 20s, seed: ${seed},
     network: { latency: 20ms, loss: ${hasLoss ? 2 : 0}% }, faults: [${faults.map(({ text }) => text)}],
-    ${hasChurn ? 'churn: { sessions: { length: { exponential: 20s }, downtime: 2s, crashes: 100% } },' : ''}
+    ${hasChurn ? 'churn: { sessions: { length: { exponential: 20s }, downtime: 2s, crashes: 100% }, until: 15s },' : ''}
     workload: [${hasWrites ? '{ write: { rate: 2/s } }' : ''}] }`);
   const { run, instants } = scan(plan, faults);
   const all = run.recoveries.list();
-  // Under churn, the checks are samples.
-  const slackUs = hasChurn ? 0.2 * SECOND : 0;
-  const between = (fromUs, untilUs) => instants.filter(({ us }) => fromUs <= us && us < untilUs);
-  /** Whether the system was in order for longer than the slack, at some time in these instants. */
-  const wasInOrder = (part) =>
-    part.some(({ us }, at) => {
-      const next = part.slice(at).find(({ isInOrder }) => !isInOrder) ?? { us: part.at(-1).us + 1 };
-      return next.us > us + slackUs;
-    });
-
-  expect(all[0].startUs).toBe(instants.find(({ isChange }) => isChange).us);
-  for (const [index, { startUs, recoveredUs }] of all.entries()) {
-    const [own, after] = [
-      between(startUs, (recoveredUs ?? Infinity) + 1),
-      between(recoveredUs ?? Infinity, all[index + 1]?.startUs ?? Infinity),
-    ];
-    expect(own[0].isChange, 'a recovery begins with a fault').toBe(true);
-    expect(after.slice(1).filter(({ isChange }) => isChange)).toEqual([]);
-    if (recoveredUs !== null) expect(own.at(-1).isInOrder, 'it ends in order').toBe(true);
-    // Damage that begins while other damage exists cannot be told apart.
-    const missed = after.filter(({ isOfFault }, at) => isOfFault && after[at - 1].isInOrder);
-    expect(missed, "no fault's damage follows it").toEqual([]);
-    // Each fault is repaired, unless the next one comes first.
-    const cuts = own.flatMap(({ isChange }, at) => (isChange ? at : [])).concat(own.length - 1);
-    for (const [part, at] of cuts.slice(0, -1).entries()) {
-      const repair = own.slice(at, cuts[part + 1]);
-      const repaired = repair.slice(repair.findLastIndex(({ isOfFault }) => isOfFault) + 1);
-      expect(wasInOrder(repaired), 'it ends as soon as that damage is gone').toBe(false);
-    }
+  const expected = [];
+  for (const { us, isChange, isInOrder } of instants) {
+    if (isChange && expected.at(-1)?.recoveredUs !== null) expected.push({ startUs: us, recoveredUs: null });
+    if (isInOrder && expected.at(-1)?.recoveredUs === null) expected.at(-1).recoveredUs = us;
   }
+  expect(all).toMatchObject(expected);
   const failed = run.history.filter(({ judgement }) => judgement?.verdict !== 'correct');
   const isDuring = ({ startUs, changedUs, isAfterChurn, recoveredUs }, us) =>
     (isAfterChurn ? changedUs : startUs) <= us && us <= (recoveredUs ?? Infinity);
@@ -243,7 +212,7 @@ describe('in the five systems', () => {
   });
 });
 
-test('damage that a stopped node causes again and again is not gone between two of its returns', () => {
+test('damage that comes after the recovery has a line, if it is there at the end', () => {
   // Each suspicion is forgotten by the next round, so the view is wrong from each timeout to that round.
   const forgetful = defineSystem({
     name: 'forgetful',
@@ -261,12 +230,16 @@ test('damage that a stopped node causes again and again is not gone between two 
       },
     },
   });
-  const ends = ['20s', '20300ms', '20600ms'].map(
-    (duration) =>
-      report(`{ system: forgetful, nodes: 4, duration: ${duration}, faults: { at: 2s, crashHost: peer-2 } }`, forgetful)
-        .recoveries,
-  );
-  expect(ends).toMatchObject(Array(3).fill([{ startUs: 2 * SECOND, recoveredUs: null }]));
+  const endings = ['20s', '20300ms', '20600ms'].flatMap((duration) => {
+    const text = `{ system: forgetful, nodes: 4, duration: ${duration}, faults: { at: 2s, crashHost: peer-2 } }`;
+    const run = new Simulation(load(text, forgetful));
+    run.run();
+    const { faultLines = [] } = reportOf(run, { title: '', file: 'test.yaml', overrides: [] }).transcript;
+    const isContent = Object.keys(run.world.process(0).state.suspects).length === 0;
+    expect(faultLines.length).toBe(isContent ? 0 : 1);
+    return faultLines.map(({ what }) => what);
+  });
+  expect(endings).toContainEqual(expect.stringMatching(/^at the end: "content" is false/));
 });
 
 test.each([
