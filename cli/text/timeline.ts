@@ -75,7 +75,7 @@ function resultLines(line: AnswerLine | UnservedLine, waitUs: number, { transcri
   const question =
     line.kind === 'answer' ? `${isNumbered ? `#${line.id} ` : ''}${line.question}` : nameOperation(line.operation);
   const verdict = ` ${paintResult(result, layout)}${waitUs === 0 ? '' : ` after ${formatInstant(waitUs)}`}`;
-  const head = wrapWithEnding(at === '' ? question : `${at}: ${question}`, verdict, width);
+  const head = wrapWithEnding(at === '' ? question : `${at}: ${question}`, verdict, width - GAP.length);
   const reason = (why === null ? [] : why.split(/\s+/)).map(palette.bad).join(' ');
   return [
     ...head.map((text, index) => (index === 0 ? text : GAP + text.trimStart())),

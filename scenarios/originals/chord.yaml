@@ -1,5 +1,5 @@
 # Shows: the operations in the original's user guide: start four peers, join them, share a file, inspect, leave.
-# Look at: the results under "What happened". The original has a route for each of these operations.
+# Look at: the results under "Timeline". The original has a route for each of these operations.
 # Expect: bruno finds the downloaded file among his files. When diego leaves, his neighbours close the ring.
 title: A tour of the original
 system: chord

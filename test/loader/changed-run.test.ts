@@ -20,9 +20,9 @@ function readLastCommand(system: string): readonly string[] {
 }
 
 const ENDINGS = [
-  ['chord', /12s +2 +lookup 59 +✓/],
+  ['chord', /12[.\d]*s +2: lookup 59 +✓/],
   ['supernode', / 6s +↳ south: removes zoe/],
-  ['superpeer', /searches +✓ 3 correct/],
+  ['superpeer', /searches +3 +0 +0 /],
   ['news', /east: 1 item after 1 retry/],
   ['gossip', /forgets the list of \w+ although it is up/],
 ] as const;

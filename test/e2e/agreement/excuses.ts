@@ -43,14 +43,6 @@ const FAILURES = {
   'the variant described has that flaw without any fault': (request, { plan, requests }) =>
     plan.variant === 'described' && FLAWS[plan.system.name]?.(request, requests),
 
-  // A known limit: in a server's queue, a step loses the operation that it belongs to, so the engine cannot blame the fault.
-  'a queued retry stores its duplicate just after the recovery': ({ verdict, why }, { run, requests }) => {
-    const text = /"[^"]+"/.exec(why)?.[0];
-    const publication = requests.find(({ operation, question }) => operation === 'publish' && question.includes(text));
-    const isFromFault = run.recoveries.list().some(({ recoveredUs }) => recoveredUs >= publication?.startUs);
-    return verdict === 'duplicate' && isFromFault && /has a duplicate/.test(run.recoveries.describeDamage());
-  },
-
   'the scenario shows a flaw that needs no fault': ({ operation, verdict }, { failedWithoutFaults }) =>
     failedWithoutFaults.some((other) => other.operation === operation && other.verdict === verdict),
 };

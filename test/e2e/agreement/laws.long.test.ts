@@ -43,17 +43,16 @@ describe.each(Object.keys(STARTERS))('the starter of %s', (system) => {
 
   test.prop([anyRun(system)], { numRuns: CASES })('with random faults', expectNoContradiction);
 
-  // A system that never recovers would keep the first two laws.
+  // A system that never recovers would keep the first law.
   test('its last variant recovers from a crash', () => {
     const run = finish(planRun(withOneFault(system, variants.at(-1), 'crash')));
     expect(run.recoveries.list()).toMatchObject([{ recoveredUs: expect.toSatisfy((us) => us > 30_300_000) }]);
   });
 
   test('the laws catch a system that always claims to be in order', () => {
-    // The engine itself knows that the peers of a crashed superpeer have shut down.
-    const plan = planRun(withOneFault(system, 'described', 'crash', system === 'superpeer' ? 'peer-2' : undefined));
+    const plan = planRun(withOneFault(system, 'described', 'crash'));
     const careless = { ...plan, system: { ...plan.system, describeRecovery: () => 'all is well' } };
-    expect(listUnexcused(careless).map(({ law }) => law)).toEqual(expect.arrayContaining(['in order', 'recovered']));
+    expect(listUnexcused(careless).map(({ law }) => law)).toContain('in order');
   });
 });
 

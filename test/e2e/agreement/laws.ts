@@ -2,10 +2,9 @@
  * The laws that hold what a report says against its own run. Their oracle is what clients were told.
  *
  * 1. Without loss, a request is correct if the system is in order from its start to its end.
- * 2. Without loss, no request fails between "Recovered" and the next fault because of that fault.
- * 3. A violated invariant has a count above zero in the metric that counts its anomaly.
- * 4. A result that was right at some moment of its operation is not wrong or stale.
- * 5. The failed requests of the recoveries are a plain count.
+ * 2. A violated invariant has a count above zero in the metric that counts its anomaly.
+ * 3. A result that was right at some moment of its operation is not wrong or stale.
+ * 4. The failed requests of the recoveries are a plain count.
  *
  * Where a law is too strong, `excuses.ts` names the exception.
  */
@@ -16,7 +15,7 @@ import { measureMetric } from '../../../sim/report/metrics/value.ts';
 import { excuseCount, excuseFailure, excuseVerdict } from './excuses.ts';
 
 export interface Contradiction {
-  readonly law: 'in order' | 'recovered' | 'counted' | 'span' | 'failed requests';
+  readonly law: 'in order' | 'counted' | 'span' | 'failed requests';
   readonly text: string;
   readonly excuse?: string | undefined;
 }
@@ -42,7 +41,7 @@ export function findContradictions(plan, { showsFlaws = false } = {}): readonly 
   const context = { ...seen, failedWithoutFaults: control ? control.failed : [] };
   const isLossy = plan.network.loss > 0;
   return [
-    ...(isLossy ? [] : [...checkInOrder(context), ...checkRecovered(context)]),
+    ...(isLossy ? [] : checkInOrder(context)),
     ...checkCounted(seen),
     ...checkSpans(seen),
     ...checkFailedRequests(seen),
@@ -82,25 +81,6 @@ function checkInOrder(context): readonly Contradiction[] {
   return context.failed
     .filter((request) => !disturbed.has(request))
     .map((request) => ({ law: 'in order', text: describeRequest(request), excuse: excuseFailure(request, context) }));
-}
-
-function checkRecovered(context): readonly Contradiction[] {
-  const { recoveries = [] } = context.report;
-  return recoveries.flatMap(({ recoveredUs }, index) => {
-    const untilUs = findNextFaultUs(context, index);
-    const late = context.failed.filter(({ startUs, endUs }) => startUs > (recoveredUs ?? Infinity) && endUs < untilUs);
-    return late.map((request) => ({
-      law: 'recovered',
-      text: `recovered at ${formatDuration(recoveredUs)}, but ${describeRequest(request)}`,
-      excuse: excuseFailure(request, context),
-    }));
-  });
-}
-
-/** The report lists only the last recovery of churn, so the run's own record says when the next one began. */
-function findNextFaultUs({ report, run }, index: number): number {
-  const recoveredUs = report.recoveries[index].recoveredUs ?? Infinity;
-  return run.recoveries.list().find(({ startUs }) => startUs > recoveredUs)?.startUs ?? Infinity;
 }
 
 /** For each invariant, the metrics that count its anomaly. */

@@ -37,7 +37,7 @@ const stalls = (violation: RegExp, warning: RegExp) => ({
 const LEFT_OUT = warns(/leave out \d+ operations without a result, because nothing expects "progress"/);
 const FAILS_HALF = {
   ...everywhere(fails(/ended without a result/)),
-  run: warns(/\d+ of \d+ \w+ were not correct/),
+  run: warns(/✗ (wrong|no result)/),
   hunt: LEFT_OUT,
   fuzz: LEFT_OUT,
   study: LEFT_OUT,

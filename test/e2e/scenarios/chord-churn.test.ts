@@ -9,8 +9,10 @@ const FILE = 'scenarios/chord-churn.yaml';
 test("the README's scenario passes with its pinned fingerprint, and its report counts the wrong lookups", async () => {
   const { code, out } = await sim([FILE, '--quiet'], { systems, env: { INIT_CWD: root } });
   expect(out).toContain(`fingerprint ${pinned[FILE].fingerprint}`);
-  expect(out).toMatch(
-    /hold\.\n18 requests failed, including 8 .*\n8 of 3,025 lookups and 2 of 650 downloads were not correct\.[^:]*\(operation (\d+)\):\n.* why .* \1\n$/,
-  );
+  expect(out).toMatch(/lookups +3,006 +2 +10 \(6 unserved, 4 aborted\) +3,018 +7\n/);
+  expect(out).toMatch(/hold\.\nTo explain #(\d+): .* why .* \1\n$/);
+  const lines = out.trimEnd().split('\n');
+  expect(lines.length).toBeLessThanOrEqual(52);
+  expect(lines.filter((line) => line.length > 80)).toEqual([]);
   expect(code).toBe(0);
 });

@@ -11,10 +11,11 @@ const RING = 'system: chord, nodes: 8, duration: 1m, config: { idBits: 8, stabil
 const report = (keys: string) => reportOf(runText(`{ ${keys} }`), { title: '', file: '', overrides: [] });
 
 test('a request that ends long after the repair counts for its fault, at the time of its end', () => {
-  const { incidents } = report(`system: news, variant: described, duration: 30s, config: { areas: [sport] },
+  const { incidents } = report(`system: news, variant: described, duration: 30s, config: { areas: [sport], phase: together },
+    pace: demonstration,
     participants: { ida: { subscriptions: [sport] }, agent: { role: agent }, database: { role: database },
       east: { role: node, replicas: 1 }, west: { role: node, replicas: 1 } },
-    script: [{ at: 9s, read: { node: ida, area: sport } }], faults: [{ at: 8.5s, crash: west }]`);
+    script: [{ at: 6s, publish: { node: ida, area: sport, text: Rain } }, { at: 9s, read: { node: ida, area: sport } }], faults: [{ at: 8.5s, crash: west }]`);
   expect(incidents).toMatchObject([{ repair: 'done', wrong: 0, noResult: 1 }]);
   expect(incidents[0].lastHarmUs).toBeGreaterThan(incidents[0].repairedUs + 10 * SECOND);
 });

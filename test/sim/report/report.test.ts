@@ -116,25 +116,21 @@ describe('a report', () => {
     expect(greetings.latency).toMatchObject({ count: greetings.completed, max: longest });
   });
 
-  it('shows what the script asks, and an example of each verdict with what the judge says', () => {
+  it('shows what the script asks, and the first of each bad verdict with what the judge says', () => {
     const { simulation, report } = run();
     const { lines, leftOut } = report.transcript;
     const answers = lines.filter((line) => line.kind === 'answer');
-    expect(answers.map(({ verdict }) => verdict).sort()).toEqual([
-      'correct',
-      'false negative',
-      'false negative',
-      'in vain',
-    ]);
-    expect(leftOut).toBe(simulation.history.length - 4);
+    expect(new Set(answers.map(({ verdict }) => verdict))).toEqual(new Set(['false negative', 'in vain']));
+    expect(leftOut).toBe(simulation.history.length - answers.length);
     const first = simulation.history.find(({ judgement }) => judgement?.verdict === 'in vain');
-    expect(answers.find(({ verdict }) => verdict === 'in vain')).toEqual({
+    expect(answers.find(({ verdict }) => verdict === 'in vain')).toMatchObject({
       kind: 'answer',
       id: first?.id,
       operation: 'greet',
       at: expect.stringMatching(/^greeter-\d$/),
       question: 'greet 2',
       answer: { text: 'silence (refused)' },
+      result: { class: 'wrong', kind: 'in vain' },
       verdict: 'in vain',
       good: false,
       why: 'greeter-2 was not there',
