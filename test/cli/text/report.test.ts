@@ -17,6 +17,7 @@ test('the head names the files that were read, and how the run ended early', () 
     "<heading>A</>
     <dim>fails.yaml: greeters, variant polite, seed 1</>
     <dim>m.csv: a matrix</>
+    In 2s, 2 greeters took part.
     <warning>contract violation at 2s of 10s</>"
   `);
 });

@@ -17,7 +17,7 @@ test('a system has a judge if it gives verdicts', () => {
 
 test.each(['a.yaml', 'a.yaml --details'])('"%s" says "not judged"', async (line) => {
   const { out } = await run(...line.split(' '));
-  expect(out).toContain('2 not judged');
+  expect(out).toMatch(/Requests +not judged .*\n +nexts +2 /);
   expect(out).not.toMatch(/correct|✓/);
 });
 

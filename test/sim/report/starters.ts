@@ -31,6 +31,7 @@ export const FAULTS = {
   degradation: ['faults={ at: 10s, degrade: { nodes: A, loss: 40%, for: 15s } }'],
   skew: ['faults={ at: 10s, skew: { nodes: B, by: 20s } }'],
   disk: ['faults={ at: 10s, disk: { nodes: B, latency: 200ms, for: 10s } }'],
+  'lost message': ['faults={ at: 10s, dropMessage: { to: B } }'],
   leave: ['faults={ at: 10s, leave: B }'],
   join: ['faults={ at: 10s, join: 1 }'],
   overlap: [
@@ -64,6 +65,7 @@ export function compareWithTrace(system: string, fault: string, hasWrites: boole
   expect(Object.fromEntries(counts)).toEqual(countRequests(run));
 
   const { rows, before, wasFalse } = listRows(run, inOrder);
+  expect(rows, 'the fault has an effect').not.toEqual([]);
   expect(report.incidents).toMatchObject(rows);
   expect(report.beforeFaults).toEqual(before);
   const sinceUs = Math.min(...report.incidents.flatMap(({ repeats, beganUs }) => (repeats ? beganUs : [])));
