@@ -5,10 +5,10 @@ import { type EventMarker, earliest, isIdleFault, isWrong, latest } from '../pla
 import { comparePositions } from '../playback/timeline.ts';
 import { describeFaults } from '../story/fault-text.ts';
 import { mentions } from '../story/headline.ts';
-import type { RecoverySpan } from './recovery-spans.ts';
+import type { BadRequestRow, FaultLineRow } from './faults.ts';
 import type { ViewModel } from './view-model.ts';
 
-export type EventRow = EventMarker | RecoverySpan | (ReactionLine & { readonly timeUs: number });
+export type EventRow = EventMarker | FaultLineRow | BadRequestRow | (ReactionLine & { readonly timeUs: number });
 
 type Markers = Pick<ViewModel, 'chapters' | 'wrongResults' | 'events' | 'injections' | 'nowUs'>;
 
@@ -30,21 +30,26 @@ export function listHighlights(view: Markers): readonly EventMarker[] {
   return [...notable, ...view.wrongResults].sort(comparePositions);
 }
 
-/** The rows of the Events panel: the highlights, the system's reactions and its recoveries, the latest first. */
+/** The rows of the Events panel, the latest first. Those of one instant are in the order of the report's timeline. */
 export function listEventRows(view: ViewModel): readonly EventRow[] {
-  const reactions = view.reactions.map((line) => ({ ...line, timeUs: line.startUs }));
-  return [...listHighlights(view), ...reactions, ...view.recoveries.filter(({ hasRecovered }) => hasRecovered)]
-    .sort((a, b) => a.event - b.event)
+  const { lines, badRequests } = view.statistics.faults;
+  return [
+    ...listHighlights({ ...view, wrongResults: [] }),
+    ...lines.filter(({ kind }) => kind === 'over'),
+    ...view.reactions.map((line) => ({ ...line, timeUs: line.startUs })),
+    ...badRequests,
+    ...lines.filter(({ kind }) => kind === 'repaired'),
+  ]
+    .sort((a, b) => a.timeUs - b.timeUs)
     .reverse();
 }
 
 export function highlightText(row: EventRow, { texts }: ViewModel): string {
   if (row.kind === 'reaction') return formatReaction(row);
-  if (row.kind === 'ended')
-    return `${formatResult(texts.result(row.record))}: ${texts.operation(row.record.operation)}`;
+  if (row.kind === 'request') return `${formatResult(row.result)}: ${texts.request(row)}`;
   if (row.kind === 'violated') return `"${row.label}" violated`;
   if (row.kind === 'fault') return describeFaults([row], (address) => texts.name(address));
-  if (row.kind === 'recovery') return row.summary;
+  if ('what' in row) return row.what;
   return row.kind === 'restored' ? `"${row.label}" holds` : texts.marker(row);
 }
 
@@ -54,7 +59,7 @@ export function isPartOfStory(row: EventRow, view: ViewModel): boolean {
   return kind !== 'churn' || (row.timeUs >= sinceUs && mentions(highlightText(row, view), about));
 }
 
-export const isWrongRow = (row: EventRow) => row.kind !== 'reaction' && row.kind !== 'recovery' && isWrong(row);
+export const isWrongRow = (row: EventRow) => row.kind === 'request' || (!('what' in row) && isWrong(row));
 
 /** The first or the latest wrong result or violation up to now. */
 export function findFailure(view: Markers, which: 'first' | 'latest'): EventMarker | null {

@@ -8,6 +8,8 @@ import {
   type System,
   type World,
 } from '../../sim/index.ts';
+import type { BadRequest } from '../../sim/report/bad-requests.ts';
+import { nameOperation } from '../../sim/report/metrics/operations.ts';
 import { formatResult, type Result, resultOfVerdict } from '../../sim/report/requests.ts';
 import { dropText, nameOf, readableState, tracedState, valueText } from '../../sim/steps/text.ts';
 import { notTrueText } from '../playback/event-log.ts';
@@ -46,6 +48,11 @@ export class Texts {
 
   outcome(outcome: unknown): string {
     return this.format('outcome', outcome);
+  }
+
+  /** An unserved request has only its kind. */
+  request({ source, operation }: BadRequest): string {
+    return 'id' in source ? this.operation(source.operation) : nameOperation(operation);
   }
 
   /** How an operation has ended, in the terms of the report. */

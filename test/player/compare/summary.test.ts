@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { formatRounded, recoveriesReport } from '../../../sim/report/recoveries.ts';
-import { runText } from '../../support/load-text.ts';
 import { crashOf, GREETINGS, open } from '../open.ts';
 import { compareWith, differenceAfterCrash } from './compared.ts';
 import { CASES, listTexts, RESTART, UP } from './summary-cases.ts';
@@ -12,11 +10,11 @@ describe.each(CASES)('the summary of %s', (_, text, seconds, victim, sentences) 
 });
 
 it('does not blame the change for a recovery that both runs have', () => {
-  expect(listTexts(differenceAfterCrash(open(GREETINGS + UP), 1, 'greeter-2')).join()).toContain('recover');
+  expect(listTexts(differenceAfterCrash(open(GREETINGS + UP), 1, 'greeter-2')).join()).toContain('repaired');
   const opened = open(GREETINGS + UP);
   opened.goTo(1.5);
   opened.act({ kind: 'operate', peer: 'greeter-0', operation: 'greet', arguments: { target: 1 } });
-  expect(listTexts(compareWith(opened, 0).difference).join()).not.toContain('recover');
+  expect(listTexts(compareWith(opened, 0).difference).join()).not.toContain('repaired');
 });
 
 it('tells what the branch did, also on the trunk', () => {
@@ -69,21 +67,10 @@ expect: [every area is served: stable within 20s of the last fault, longest fail
   });
 });
 
-it('after churn, gives the recoveries of both runs from their last changes', () => {
+it('under churn, gives the row of the change, and the row of the churn in the trunk', () => {
   const ring = `{ system: chord, nodes: 10, duration: 90s, config: { stabilize: 1s, fixFingers: 500ms, idBits: 8 },
     churn: { joins: 30/min, from: 5s, until: 20s } }`;
   expect(listTexts(differenceAfterCrash(open(ring), 10, 'n1')).join()).toMatch(
-    /recovers after [\d.]+m?s, counted from the last change; in the trunk, after [\d.]+m?s/,
-  );
-});
-
-it('after churn with pauses, gives the recovery of the trunk that its report has', () => {
-  const ring = `{ system: chord, nodes: 10, duration: 2m, config: { stabilize: 1s, fixFingers: 200ms, idBits: 8 },
-    churn: { joins: 6/min, from: 5s, until: 90s } }`;
-  const trunk = runText(ring);
-  const [{ startUs, recoveredUs }] = recoveriesReport(trunk).recoveries;
-  expect(trunk.recoveries.list().length).toBeGreaterThan(1);
-  expect(listTexts(differenceAfterCrash(open(ring), trunk.lastDisturbanceUs / 1e6 + 0.1, 'n1')).join()).toContain(
-    `; in the trunk, after ${formatRounded(recoveredUs - startUs)}.`,
+    /In branch 1, crash n1: repaired after .*In the trunk, churn: repaired after /,
   );
 });

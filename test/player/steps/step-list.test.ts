@@ -104,11 +104,11 @@ test('after crashes in a large ring, the panel "Steps" lists each pointer change
   expect(steps.filter(({ isSummary }) => !isSummary).length + omitted).toBe(all.length);
 });
 
-test('the UIs\' line "Recovered after …" gives the time from a crash until the ring is ideal again', () => {
+test('the UIs\' line "Repaired after …" gives the time from a crash until the ring is ideal again', () => {
   const text = `${ring(5).replace('20s', '2m')}config: { idBits: 6 }\nexpect: { ideal ring: eventually by 2m }`;
   const { sentence, chapters } = open(text, { speed: HOPS }).goTo(120).view;
   const { timeUs } = chapters.findLast(({ kind }) => kind === 'restored');
-  expect(Number(/^Recovered after ([\d.]+)s/.exec(sentence)[1])).toBeCloseTo(timeUs / 1e6 - 2, 1);
+  expect(Number(/^Repaired after ([\d.]+)s/.exec(sentence)[1])).toBeCloseTo(timeUs / 1e6 - 2, 1);
 });
 
 test.each([
@@ -116,14 +116,14 @@ test.each([
   ['peers have shut down', 'superpeer', 'crash: south'],
   ['a partition lasts', 'supernode', 'isolate: zoe'],
   ['the database is down', 'news', 'crash: database'],
-])('the UIs do not say "Recovered" after a fault if %s', (_, system, fault) => {
+])('the UIs do not say "Repaired" after a fault if %s', (_, system, fault) => {
   const demo = readFileSync(`scenarios/demo/${system}.yaml`, 'utf8')
     .replace('hardened', 'described')
     .replace('12s', '30s');
   const { views } = watch(`${demo}faults: { at: 11s, ${fault} }`, {}, { speed: { ...HOPS, factor: 4 } });
   const sentences = views.map(({ sentence }) => sentence).join('\n');
   expect(sentences).toContain('Fault: ');
-  expect(sentences).not.toContain('Recovered');
+  expect(sentences).not.toContain('Repaired');
 });
 
 test('stabilization of an ideal ring is idle time', () => {

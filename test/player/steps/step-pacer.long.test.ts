@@ -113,7 +113,7 @@ const BUSY_RING =
 test('after a scripted crash, the step key shows the whole recovery before the next lookups of the workload', () => {
   const text = `${BUSY_RING}faults: { at: 2s, crash: n3 }`;
   const run = open(text);
-  const kinds = stepToEnd(run).map((frame) => (/Recovered/.test(frame) ? '!' : isOfRepair(frame) ? 'c' : 'r'));
+  const kinds = stepToEnd(run).map((frame) => (/Repaired/.test(frame) ? '!' : isOfRepair(frame) ? 'c' : 'r'));
   expect(kinds.join('')).toMatch(/^r+c{4,}!r+$/);
   const plain = new Simulation(loaded(text).plan);
   plain.run();

@@ -40,7 +40,12 @@ test('the Events panel lists a reaction above its fault, once, and only after it
     const { view } = goTo(seconds);
     return listEventRows(view).map((row) => highlightText(row, view));
   };
-  const both = ['Recovered after 2s', expect.stringMatching(/^greeter-2: is restarted\D*$/), 'greeter-2 crashed'];
+  const both = [
+    'repaired: "all are up" holds again',
+    expect.stringMatching(/^greeter-2: is restarted\D*$/),
+    'restarted: greeter-2',
+    'greeter-2 crashed',
+  ];
   expect([9, 2, 4].map(rowsAt)).toEqual([both, ['greeter-2 crashed'], both]);
 });
 

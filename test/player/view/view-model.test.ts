@@ -144,7 +144,7 @@ describe('the sentence', () => {
     expect([0.5, 1.1, 1.5].map((seconds) => viewAt(text, seconds).sentence)).toEqual([
       'Nothing has happened yet.',
       'greeter-1: beat',
-      'greeter-2 crashed just now. Still broken: greeter-2 is missing.',
+      'greeter-2 crashed just now. Not repaired: "all are up" is false: greeter-2 is missing.',
     ]);
   });
 

@@ -85,7 +85,7 @@ test('the last screen has the verdict and the final state', () => {
     { size: SMALL },
   );
   press('end');
-  expect(screen()).toMatch(/1 expectation passed +Now the ring is ideal\./);
+  expect(screen()).toMatch(/1 expectation passed +Now the system is in order\./);
 });
 
 describe('a ring of 20 peers', () => {

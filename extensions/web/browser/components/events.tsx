@@ -1,4 +1,4 @@
-/** Faults, joins, the system's reactions, violations and wrong results, the latest first. */
+/** The table of faults; then faults, joins, the system's reactions, violations and bad results, the latest first. */
 
 import type { SessionAction } from '../../../../player/action.ts';
 import { isRoster } from '../../../../player/picture/roster.ts';
@@ -24,11 +24,16 @@ interface EventsProps {
   readonly isOpen?: boolean;
 }
 
-export function Events({ page: { eventRows }, act, isOpen }: EventsProps) {
+export function Events({ page: { eventRows, faultRows }, act, isOpen }: EventsProps) {
   return (
     <details className="highlights" open={isOpen}>
       <summary>{t('Events')}</summary>
       {eventRows.length === 0 && <p className="hint">{t('No faults yet.')}</p>}
+      {faultRows.map(({ name, cells }) => (
+        <p key={name + cells[0]} className="hint">
+          <b>{tRun(name)}:</b> {cells.map(tRun).join(', ')}
+        </p>
+      ))}
       <ol className="log">
         {eventRows.map(({ event, timeUs, text, kind, isWrong }, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: one event can have several rows

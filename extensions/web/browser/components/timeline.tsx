@@ -140,7 +140,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
     act(index < 0 ? goToRow(marker) : { kind: 'goToBookmark', index });
   };
   const wrong = isBranch ? page.wrong : (outline?.wrong ?? []);
-  const recoveries = isBranch || outline === null ? page.recoveries : outline.recoveries;
+  const repairs = isBranch || outline === null ? page.repairs : outline.repairs;
   // Wrong results that would overlap are left out; the first one stays.
   const apart = <T extends { readonly us: number }>(marks: readonly T[], least: number) => {
     let last = Number.NEGATIVE_INFINITY;
@@ -201,12 +201,12 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
           event.preventDefault();
         }}
       >
-        {recoveries.map(({ fromUs, timeUs, summary }) => (
+        {repairs.map(({ fromUs, untilUs, text }) => (
           <span
             key={fromUs}
             className={fromUs > page.nowUs ? 'recovery ahead' : 'recovery'}
-            title={tRun(summary)}
-            style={{ left: share(fromUs), width: share(timeUs - fromUs) }}
+            title={tRun(text)}
+            style={{ left: share(fromUs), width: share(untilUs - fromUs) }}
           />
         ))}
         <span className="thumb" style={{ left: share(page.nowUs) }} />
@@ -223,7 +223,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
             style={{ left: share(each.us) }}
             onClick={() => act(goToRow(each))}
           >
-            {isFew && (each.property === null ? t('wrong result') : t('violated'))}
+            {isFew && tRun(each.label)}
           </button>
         ))}
       </div>
@@ -258,7 +258,7 @@ function Metric({ outline, durationUs }: { readonly outline: Outline | null; rea
 
 const MAX_TOOLTIP_LINES = 12;
 
-function formatTooltip(markers: readonly MarkerView[]): string {
+function formatTooltip(markers: readonly Pick<MarkerView, 'us' | 'text'>[]): string {
   const lines = markers.slice(0, MAX_TOOLTIP_LINES).map(({ us, text }) => `${formatClock(us)} ${tRun(text)}`);
   if (markers.length > lines.length) lines.push('…');
   return lines.join('\n');

@@ -1,21 +1,19 @@
 /** Runs a scenario to its end, so that the timeline can show what lies ahead. */
-import { isWrong } from '../../../../player/playback/event-markers.ts';
 import { Player } from '../../../../player/playback/player.ts';
 import type { RunData } from '../../../../player/run-data.ts';
+import { listRepairSpans, type RepairSpan, readFaults } from '../../../../player/view/faults.ts';
 import { collectGauges, type Gauge } from '../../../../player/view/gauges.ts';
-import { listRecoverySpans, type RecoverySpan } from '../../../../player/view/recovery-spans.ts';
 import { Texts } from '../../../../player/view/texts.ts';
 import { injectionsOf } from '../../../../sim/recording/recording.ts';
 import { loadRun } from './load.ts';
-import { type MarkerView, toMarkerView } from './page-state.ts';
+import { type FailureView, listFailures, type MarkerView, toMarkerView } from './page-state.ts';
 import type { WorkerState } from './state.ts';
 
 /** What happens in the whole run, or as far as it was executed. */
 export interface Outline {
   readonly markers: readonly MarkerView[];
-  /** Wrong responses and violated properties. */
-  readonly wrong: readonly MarkerView[];
-  readonly recoveries: readonly RecoverySpan[];
+  readonly wrong: readonly FailureView[];
+  readonly repairs: readonly RepairSpan[];
   readonly gauges: readonly Gauge[];
   readonly reachedUs: number;
   readonly fingerprint: string;
@@ -38,11 +36,11 @@ export async function computeOutline({ run }: { readonly run: RunData }, { syste
     await new Promise((resolve) => setTimeout(resolve, 0));
   }
   const { simulation, log } = player;
-  const wrong = log.markers.all().filter(isWrong);
+  const faults = readFaults(simulation);
   return {
     markers: log.markers.chapters.map((marker) => toMarkerView(marker, texts)),
-    wrong: wrong.map((marker) => toMarkerView(marker, texts)),
-    recoveries: listRecoverySpans(simulation),
+    wrong: listFailures(log.markers.chapters, faults, texts),
+    repairs: listRepairSpans(faults.incidents, simulation.nowUs),
     gauges: collectGauges(simulation),
     reachedUs: simulation.nowUs,
     fingerprint: simulation.fingerprint,

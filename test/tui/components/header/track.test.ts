@@ -15,7 +15,7 @@ function open(config: string) {
 test('the span of a recovery stays on the track, and a click on its end goes there', () => {
   const { press, view, draw, read } = open('healthEvery: 8s');
   press(...at('30s'));
-  const [{ timeUs }] = view().recoveries;
+  const [{ untilUs: timeUs }] = view().repairs;
   const end = Math.floor(timeUs / 1e6);
   expect(end).toBeGreaterThan(12);
   expect(read().slice(9, end + 2)).toEqual(['━', '▾', ...Array(end - 11).fill('▒'), '✓', '━']);

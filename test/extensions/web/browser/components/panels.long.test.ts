@@ -97,8 +97,8 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     const [right] = page.answers;
     const answers = [
       right,
-      { ...right, id: 7, good: false, verdict: 'wrong', meaning: 'Another peer has it.', why: 'n2 has it' },
-      { ...right, id: 8, good: false, hasOutcome: false, answer: '', verdict: null, meaning: null },
+      { ...right, id: 7, good: false, result: 'wrong', meaning: 'Another peer has it.', why: 'n2 has it' },
+      { ...right, id: 8, good: false, answer: '', result: 'no result (aborted)', meaning: 'Its process ended.' },
       { ...right, id: 9 },
     ];
     const table = { columns: ['key', 'at'], rows: { 7: ['1', '2'], 9: ['30', 'n2'] } };
@@ -107,7 +107,13 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     await harness.look(
       'answers',
       'components/side-panel SidePanel',
-      side({ answers, scene, held: 'held', followedId: 7, counts: { right: 2, wrong: 1, unserved: 1 } }),
+      side({
+        answers,
+        scene,
+        held: 'held',
+        followedId: 7,
+        counts: { correct: 2, wrong: 1, noResult: 1, unfinished: 0 },
+      }),
     );
     await harness.clickAll('.answers button');
     await harness.look(

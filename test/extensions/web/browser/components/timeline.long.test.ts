@@ -30,7 +30,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
   const harness = new Harness();
   const timeline = (changes: object, outline: object | null) => ({
     page: { ...page, ...changes },
-    outline: outline && { markers: [], wrong: [], recoveries: [], gauges: [], ...outline },
+    outline: outline && { markers: [], wrong: [], repairs: [], gauges: [], ...outline },
     act,
     lookAhead: '=() => {}',
   });
@@ -56,13 +56,16 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       marker(55, 'restored', 'a', 'a'),
       marker(80, 'violated', 'b', 'b'),
     ];
-    const recoveries = [
-      { fromUs: 10e6, timeUs: 16e6, summary: 'Recovered after 6s' },
-      { fromUs: 80e6, timeUs: 100e6, summary: 'Not recovered' },
+    const repairs = [
+      { fromUs: 10e6, untilUs: 16e6, text: 'crash n1: repaired after 6s' },
+      { fromUs: 80e6, untilUs: 100e6, text: 'crash n2: not repaired' },
     ];
     const wrong = (...seconds: number[]) =>
-      seconds.map((each, index) => marker(each, 'outcome', `wrong ${index}`, index === 0 ? 'a' : null));
-    await harness.look('all', TIMELINE, timeline({ nowUs: 50e6 }, { markers, recoveries, wrong: wrong(20, 34) }));
+      seconds.map((each, index) => ({
+        ...marker(each, 'outcome', `wrong ${index}`),
+        ...(index === 0 ? { label: 'violated' } : { label: 'wrong', event: null }),
+      }));
+    await harness.look('all', TIMELINE, timeline({ nowUs: 50e6 }, { markers, repairs, wrong: wrong(20, 34) }));
     await harness.clickAll();
     await harness.show(TIMELINE, timeline({}, { wrong: wrong(20, 20.3, 20.5, 32) }));
     // Which markers overlap depends on the width of the track, which the browser reports with a frame.
@@ -88,7 +91,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     await harness.look(
       'before the outline',
       TIMELINE,
-      timeline({ markers: markers.slice(1, 2), recoveries: recoveries.slice(0, 1) }, null),
+      timeline({ markers: markers.slice(1, 2), repairs: repairs.slice(0, 1) }, null),
       '.marks, .bar',
     );
     for (const changes of [{ nowUs: 0 }, { finished: true }, { finished: true, playing: true, factor: null }]) {

@@ -113,11 +113,11 @@ describe.skipIf(executablePath === undefined)('Raft to play with', () => {
 
     await press('Crash the leader');
     await notice('crash leader');
-    expect(await sentence()).toBe('S4 crashed just now. Still broken: there is no leader.');
+    expect(await sentence()).toBe('S4 crashed just now. Not repaired: there is no leader.');
     const event = await eventOf(page);
     await press('One event back');
     await soon(async () => expect(await eventOf(page)).toBe(event - 1));
-    expect(await sentence()).toMatch(/S3 restarted\. Recovered after [\d.]+s: S4 leads term 2\.$/);
+    expect(await sentence()).toMatch(/S3 restarted\. Repaired after [\d.]+s: S4 leads term 2\.$/);
     await page.locator('.peer[data-address="2"]').click();
     await keep('2-menu');
     const [menu, picture] = [await page.locator('.offer').boundingBox(), await page.locator('#picture').boundingBox()];
