@@ -89,7 +89,6 @@ const STORED_FILES = {
     ['a recording with guesses about its data files', recording, 'data/guesses.recording'],
     ['a recording with a cut title and an ambiguous `join`', recording, 'data/spellings.recording'],
     ['a recording with an empty graph', recording, 'data/embedded.recording'],
-    ['a study with guesses about its data files', study, 'data/study'],
     ['a recording with `commission`', recording, 'spellings/commission.recording'],
     ['a recording with `filesUseLinks`', recording, 'spellings/links-true.recording'],
     ['a recording with `violated for good`', recording, 'spellings/for-good.recording'],

@@ -67,6 +67,7 @@ describe('an edge list', () => {
     ['a count above the links', 'Nodes,3\n1,2\n2,3', { header: true }, '1 2 3: 1-2, 2-3'],
     ['counts or a link', '4 3\n0 1\n1 2\n2 3', { header: true }, '0 1 2 3: 0-1, 1-2, 2-3'],
     ['a word among numbers', '1 x\n1 2\n2 3', { 'exact-names': true }, '1 x 2 3: 1-x, 1-2, 2-3'],
+    ['full-width letters', 'Ａ A\nA b', { 'exact-names': true }, 'Ａ A b: Ａ-A, A-b'],
     ['two spellings', 'Ana ana\nana b', { 'exact-names': true }, 'Ana ana b: Ana-ana, ana-b'],
     ['row numbers or nodes', 'id,parent,child\n1,a,b', { columns: { from: 'parent', to: 'child' } }, 'a b: a-b'],
     ['row numbers without a header', '0,a,b\n1,b,c', { columns: { from: 2, to: 3 } }, 'a b c: a-b, b-c'],

@@ -1,6 +1,7 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { codeHash } from '../../../../cli/cores/code-hash.ts';
 import type { JournalLine } from '../../../../extensions/study/cli/journal.ts';
@@ -66,4 +67,17 @@ describe('`verify` with several studies', () => {
     [exit 3]"
   `);
   });
+});
+
+test('a study of release 0.20.0 is repeated with its former readings of data files that are refused now', async () => {
+  const stored = (name: string) => readFileSync(new URL(`testdata/earlier-guesses/${name}`, import.meta.url));
+  const folder = join(env.INIT_CWD, 'earlier');
+  mkdirSync(folder);
+  writeFiles(folder, {
+    'journal.ndjson': gunzipSync(stored('journal.ndjson.gz')),
+    'scenario.yaml': stored('scenario.yaml'),
+  });
+  const { out, err } = await sim(['verify', 'earlier', '--sample', '2'], { systems, env });
+  // A later fix may change the runs, which are then not checked.
+  expect(out, err).toMatch(/2 of 4 runs repeated: no difference|Not checked: 2 runs/);
 });

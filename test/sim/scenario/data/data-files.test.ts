@@ -57,6 +57,7 @@ describe('a refusal', () => {
       'found "toString", expected a file that exists',
     ],
     ['a file without rows', TRACE, '# none', 'a.yaml:4:17: churn.trace: found no rows in f'],
+    ['only a header', TRACE, 'peer,up,down', 'found no sessions in f'],
     ['only late sessions', TRACE, 'a,60,70', 'expected sessions before the end of the run'],
     ['an unknown setting', GRAPH.replace('f }', 'f, heder: true }'), 'a b', 'unknown key "heder"'],
   ])('of %s is in the scenario', (_, lines, f, problem) => {
