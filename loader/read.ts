@@ -60,13 +60,17 @@ export function toPortablePath(file: string, env: Env): string {
   return isInside(path, folder) ? portableRelative(folder, path) : basename(path);
 }
 
-/** The same for the absolute paths in a message, such as one of Node's. The home folder becomes `~`. */
-export function hideFolders(text: string, env: Env): string {
+/**
+ * The same for the absolute paths in a message, such as one of Node's. The home folder becomes `~`.
+ * @param module the user's code, whose folder is left out too.
+ */
+export function hideFolders(text: string, env: Env, module?: string): string {
   const hide = (text: string, folder: string, by: string) =>
     dirname(folder) === folder
       ? text
       : text.replaceAll(`${pathToFileURL(folder).href}/`, by).replaceAll(folder + sep, by);
-  return hide(hide(text, resolveUserPath('.', env), ''), homedir(), '~/');
+  const fromHere = hide(text, resolveUserPath('.', env), '');
+  return hide(module === undefined ? fromHere : hide(fromHere, dirname(module), ''), homedir(), '~/');
 }
 
 /** A scenario's text, or a file of keys. @throws like `readBytes`. */

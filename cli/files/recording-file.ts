@@ -11,7 +11,7 @@ import { describeUnfinished, finishOutput } from './write.ts';
 /** The time between two writes. A killed process loses at most this much. */
 const FLUSH_MS = 2_000;
 
-/** A recording, written every two seconds. It gets its name with the write in which its run has ended. */
+/** A recording, written every two seconds. It gets its name with the last write. */
 export class RecordingFile {
   /** Null if the last write has succeeded. */
   incomplete: IncompleteFile | null = null;
@@ -30,8 +30,8 @@ export class RecordingFile {
   }
 
   /** @throws InputError if it cannot be written. */
-  write(recording: Recording): void {
-    this.attempt(recording);
+  write(recording: Recording, isLast = false): void {
+    this.attempt(recording, isLast);
     const { incomplete, target } = this;
     if (incomplete?.reached === 'end') throw new InputError(incompleteLines(incomplete).join(' '));
     if (incomplete !== null) throw refuseRecording(target, incomplete.why);
@@ -43,12 +43,13 @@ export class RecordingFile {
   }
 
   /** Like `write`, but does not throw: the run continues, and the next write may succeed. */
-  attempt(recording: Recording): void {
+  attempt(recording: Recording, isLast = false): void {
     this.nextMs = this.nowMs() + FLUSH_MS;
     try {
       const part = this.store(this.format(recording));
       const { ended } = recording;
-      const isOver = ended.how !== 'unfinished';
+      // A dashboard that crashes leaves an unfinished recording.
+      const isOver = isLast && ended.how !== 'unfinished';
       this.written = isOver ? null : { part, ended };
       this.incomplete = isOver ? finishRecording(part, this.target, ended.how) : null;
     } catch (error) {

@@ -11,8 +11,8 @@ import type { EndReason, Recording, RecordingOrigin, RunPosition } from '../../s
 import type { LectureRecorder } from './lecture-recorder.ts';
 
 export interface RecordingTarget {
-  /** Replaces the content of the file. @throws Error if it cannot be written. */
-  write(recording: Recording): void;
+  /** Replaces the content of the file. @param isLast no write follows. @throws Error if it cannot be written. */
+  write(recording: Recording, isLast?: boolean): void;
 }
 
 export interface RecordingWriterOptions {
@@ -113,7 +113,7 @@ export class RecordingWriter {
     this.retarget(cues, until);
     this.recorder.play(Number.POSITIVE_INFINITY);
     const recording = this.complete(this.recorder.recording(how));
-    this.options.target.write(recording);
+    this.options.target.write(recording, true);
     return recording;
   }
 

@@ -65,7 +65,7 @@ describe('the clock', () => {
     const watching = (shell: Shell): Shell => ({
       ...shell,
       turn: () => {
-        const { how, event } = readRecording(readFileSync(at('way.recording')), '').ended;
+        const { how, event } = readRecording(readFileSync(at(`way.recording.${process.pid}-0.part`)), '').ended;
         firstEvent ??= event;
         states.push(`${how} ${event > firstEvent}`);
         return shell.turn();

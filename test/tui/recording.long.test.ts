@@ -168,6 +168,30 @@ describe.skipIf(!hasTmux)('on a terminal', () => {
     expect(recordingAt(at('mine')).ended.how).toBe('stopped');
   });
 
+  it("a corrected lecture replaces its own file after a yes, and keeps the author's comments", async () => {
+    const path = at('talk.recording');
+    const moments = 'moments:\n  # Ask first.\n  - { bookmark: Join, at: 1s }';
+    writeFileSync(
+      path,
+      `peerscope-recording: 1\nlecture: {}\n${moments}\nscenario: "{ system: chord, nodes: 3, duration: 2s }"\n`,
+    );
+    await onTerminal(`${SIM} replay ${path} --speed max`, MIDDLE, async (terminal) => {
+      await terminal.until(says('‖ paused'));
+      terminal.press('space');
+      await terminal.until(says('⚑ Join'));
+      terminal.press('b', ...keysOf(' now'), 'enter');
+      await terminal.until(says('Join now'));
+      terminal.press('R', 'enter');
+      await terminal.until(says('talk.recording exists already'));
+      terminal.press('enter');
+      await terminal.until(says('● rec'));
+      terminal.press('q');
+      await whenLeft(terminal, 0);
+    });
+    expect(bookmarksOf(recordingAt(path)).map(({ title }) => title)).toEqual(['Join now']);
+    expect(readFileSync(path, 'utf8')).toContain('  # Ask first.\n  - bookmark: Join now\n');
+  });
+
   it('a cast of the session shows the questions that were asked, and writes nothing a second time', async () => {
     writeFileSync(at('branch.yaml'), 'precious');
     await onTerminal(`${SIM} scenarios/chord-ring.yaml --paused --cast ${at('a.cast')}`, MIDDLE, async (terminal) => {

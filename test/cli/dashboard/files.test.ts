@@ -33,7 +33,7 @@ describe('a recording', () => {
         expect([filesFor().recordings.record, filesFor('mine').recordings.record]).toEqual([null, 'mine']);
         const { recordings, incomplete } = filesFor();
         const file = recordings.open('old.recording', true);
-        file?.write(recording);
+        file?.write(recording, true);
         expect(readRecording(readFileSync(at('old.recording')), '').ended).toEqual(recording.ended);
         replace(fs, 'writeFileSync', () => failing('ENOSPC'));
         (file as unknown as { attempt(again: typeof recording): void }).attempt(recording);
@@ -63,7 +63,7 @@ describe('saving', () => {
       const { exists, open } = files.recordings;
       expect([exists(at('branch.yaml')), exists(at('new.recording'))]).toEqual([true, false]);
       expect(open(at('branch.yaml'), false)).toBeNull();
-      open(at('new.recording'), false)?.write(recorder.recording('stopped'));
+      open(at('new.recording'), false)?.write(recorder.recording('stopped'), true);
       expect(existsSync(at('new.recording'))).toBe(true);
       expect(files.incomplete()).toEqual([]);
       expect(() => files.save(at('new.recording'), '', true)).toThrow('is the recording of this run');

@@ -50,7 +50,7 @@ describe('a recording over an old file', () => {
   test('leaves it if the run was interrupted, and takes the next name', () => {
     const file = overOld();
     file.write(recorder.recording('unfinished'));
-    expect(messageOf(() => file.write(recorder.recording('interrupted')))).toBe(
+    expect(messageOf(() => file.write(recorder.recording('interrupted'), true))).toBe(
       'mine was not replaced: the run was cut short. The output is in old-2.',
     );
     expect(contents()).toEqual({ old: 'old', 'old-2': expect.stringContaining('how: interrupted') });
@@ -96,7 +96,10 @@ describe('a recording', () => {
     file.write(unfinished());
     expect(textOf('replaced')).toBe('old');
     expect(filesLike('replaced').length).toBe(2);
-    file.write(recorder.recording('stopped'));
+    // A run that has violated the contract has this end in each write.
+    file.write({ ...unfinished(), ended: { ...unfinished().ended, how: 'broken' } });
+    expect(textOf('replaced')).toBe('old');
+    file.write(recorder.recording('stopped'), true);
     expect(filesLike('replaced').length).toBe(1);
     expect(file.incomplete).toBeNull();
     expect(readRecording(readFileSync(at('replaced')), 'replaced').ended.how).toBe('stopped');

@@ -1,9 +1,9 @@
 /** The recording of a live network survives its command. PEERSCOPE_KILLS sets how often that is killed. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
 import { readRecording } from '../../../../sim/recording/read.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
@@ -13,22 +13,28 @@ import { sim } from '../../support/shell.ts';
 import { isRunning, listChildren, startNetwork } from './running-network.ts';
 
 const folder = temporaryFolder();
-const file = join(folder, 'r.recording');
-const COMMAND = './peerscope live s.yaml --keep --no-multicast --record r.recording --force';
+const listRecordings = () => readdirSync(folder).filter((name) => name.startsWith('r.recording'));
+/** It has its name only after an orderly end. */
+const findFile = () => join(folder, listRecordings()[0]);
+const COMMAND = './peerscope live s.yaml --keep --no-multicast --record r.recording';
 const SIGNALS = ['SIGHUP', 'SIGTERM', 'SIGKILL'] as const;
 const IS_MEASUREMENT = process.env.PEERSCOPE_KILLS !== undefined;
 const KILLS = Array.from({ length: Number(process.env.PEERSCOPE_KILLS ?? 3) }, (_, i) => SIGNALS[i % 3]);
 
 writeFiles(folder, { 's.yaml': '{ system: chord, duration: 2s, participants: { a: {}, b: {} } }' });
 
+beforeEach(() => {
+  for (const name of listRecordings()) rmSync(join(folder, name));
+});
+
 /** The files whose upload has reached its process in the recording. */
 function listRecordedUploads(): readonly string[] {
-  const { live } = readRecording(readFileSync(file), file);
+  const { live } = readRecording(readFileSync(findFile()), 'r.recording');
   return live.flatMap(({ input }) => (input?.kind === 'operation' ? input.operation.file.name : []));
 }
 
 async function replay() {
-  const { code, out } = await sim(['replay', file], { systems });
+  const { code, out } = await sim(['replay', findFile()], { systems });
   return { code, isIncomplete: out.includes('The recording is incomplete'), isSame: out.includes('The same run') };
 }
 
@@ -57,6 +63,7 @@ test.each(KILLS)(
     await eventually('all processes have ended', () => !children.some(isRunning));
 
     const isOrderly = signal === 'SIGTERM';
+    expect(findFile().endsWith('.part')).toBe(!isOrderly);
     expect(await replay()).toEqual({ code: 0, isIncomplete: !isOrderly, isSame: isOrderly });
     const recorded = listRecordedUploads();
     const lostMs = answered.filter(([name]) => !recorded.includes(name)).map(([, ms]) => killedMs - ms);
@@ -74,10 +81,10 @@ const limitFileSize = (pid: number, bytes: number | string) =>
 
 test.runIf(process.platform === 'linux')('on a full disk it says so at once, replays, and catches up', async () => {
   const network = await startNetwork(folder, COMMAND);
-  const countWarnings = () => network.printed().split('r.recording is incomplete: ').length - 1;
+  const countWarnings = () => network.printed().split('.part is incomplete: ').length - 1;
   const uploadToFullDisk = async (name: string) => {
     const before = countWarnings();
-    limitFileSize(network.pid, readFileSync(file).length + 20);
+    limitFileSize(network.pid, readFileSync(findFile()).length + 20);
     await eventually('it warns', () => countWarnings() > before);
     await network.ask('a', `/uploadFile/${name}`);
   };
