@@ -83,7 +83,7 @@ const COMMANDS: readonly Command[] = [
   },
   {
     line: 'maelstrom test -w echo --bin node.cjs --time-limit 1 --out found --json',
-    outputs: ['found/echo-answers-init.yaml'],
+    outputs: ['found/echo-no-crash.yaml'],
     replaces: 'numbered',
     prints: /"valid": false/,
   },
