@@ -142,7 +142,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     await harness.show('components/events Events', { page: toPageState(session.getSnapshot(), ''), act });
     await harness.page.locator('summary').click();
     await harness.page.getByText('greeter-2: is restarted').click();
-    expect((await harness.calls()).flat()).toContainEqual({ kind: 'goToEvent', event: events });
+    expect((await harness.calls()).flat()).toContainEqual({ kind: 'goToEvent', event: events, thenUs: 3e6 });
   });
 
   it('the filter writes its parts into its text', async () => {
