@@ -29,11 +29,7 @@ export function Events({ page: { eventRows, faultRows }, act, isOpen }: EventsPr
     <details className="highlights" open={isOpen}>
       <summary>{t('Events')}</summary>
       {eventRows.length === 0 && <p className="hint">{t('No faults yet.')}</p>}
-      {faultRows.map(({ name, cells }) => (
-        <p key={name + cells[0]} className="hint">
-          <b>{tRun(name)}:</b> {cells.map(tRun).join(', ')}
-        </p>
-      ))}
+      <FaultTable rows={faultRows} />
       <ol className="log">
         {eventRows.map(({ event, timeUs, text, kind, isWrong }, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: one event can have several rows
@@ -45,6 +41,24 @@ export function Events({ page: { eventRows, faultRows }, act, isOpen }: EventsPr
           </li>
         ))}
       </ol>
+    </details>
+  );
+}
+
+/** More rows would push the events out of sight. */
+const MAX_OPEN_ROWS = 2;
+
+function FaultTable({ rows }: { readonly rows: PageState['faultRows'] }) {
+  const lines = rows.map(({ name, cells }) => (
+    <p key={name + cells[0]} className="hint">
+      <b>{tRun(name)}:</b> {cells.map(tRun).join(', ')}
+    </p>
+  ));
+  if (rows.length <= MAX_OPEN_ROWS) return lines;
+  return (
+    <details>
+      <summary>{t('Table of faults')}</summary>
+      {lines}
     </details>
   );
 }
