@@ -26,7 +26,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     ];
     const tried = (changes = {}) => ({
       right: 0.12345,
-      unserved: 1,
+      noResult: 1,
       live: 2,
       messages: 3000,
       shown: shownValues,
