@@ -126,16 +126,22 @@ script:
   - { at: ${seconds}s, fingerChanges: { node: ${other} } }
 expect: { finger changes correct: 100% }`;
   },
-  readAnswer: ({ response }) => ({
+  readAnswer: ({ response }, { node, event }) => ({
     text: t('{n} row changes.|{n} rows change.', { n: response?.table?.rows.length ?? 0 }),
+    detail:
+      event === 'join'
+        ? t('The table of node {id} is new, so its rows do not count.', { id: Number(node) })
+        : undefined,
     table: response?.table,
   }),
-  explainStep({ scene: { tables = [] }, answers }, { node, event }) {
+  explainStep({ scene: { tables = [] }, answers }, { node, event }, { response }) {
     if (answers.length > 0) return null;
     const id = Number(node);
-    const stale = tables.flatMap(({ rows }) => rows).filter(({ state }) => state === 'stale').length;
+    // A step can come after the first updates, so its count needs the total beside it.
+    const updated = tables.flatMap(({ rows }) => rows).filter(({ state }) => state === 'changed').length;
+    const progress = t('Rows updated so far: {n} of {all}.', { n: updated, all: response?.table?.rows.length ?? 0 });
     const change = event === 'join' ? t('Node {id} joins.', { id }) : t('Node {id} has crashed.', { id });
     // A large ring has no tables in its picture.
-    return tables.length === 0 ? change : `${change} ${t('Rows that are still stale: {n}.', { n: stale })}`;
+    return tables.length === 0 ? change : `${change} ${progress}`;
   },
 });

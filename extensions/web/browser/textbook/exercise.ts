@@ -27,7 +27,7 @@ export interface Exercise {
   /** Takes all results from the run. */
   readAnswer(solution: Solution, fields: Fields): Answer;
   /** In place of the scene's own sentence; null keeps that. */
-  explainStep?(step: PageState, fields: Fields): string | null;
+  explainStep?(step: PageState, fields: Fields, solution: Solution): string | null;
 }
 
 export interface Field {
@@ -41,15 +41,15 @@ export interface Field {
 
 export interface Answer {
   readonly text: string;
-  readonly detail?: string;
+  readonly detail?: string | undefined;
   readonly table?: ResponseTable | undefined;
 }
 
 /** The steps with their sentences; null for the scene's own. Of several that say the same, the last one stays. */
-export function listSteps({ explainStep }: Exercise, { steps }: Solution, fields: Fields) {
-  const all = steps.map((page, index) => ({
+export function listSteps({ explainStep }: Exercise, solution: Solution, fields: Fields) {
+  const all = solution.steps.map((page, index) => ({
     page,
-    sentence: index === 0 ? t('Before it begins.') : (explainStep?.(page, fields) ?? null),
+    sentence: index === 0 ? t('Before it begins.') : (explainStep?.(page, fields, solution) ?? null),
   }));
   const texts = all.map(({ page, sentence }) => sentence ?? plainText(page.scene.now));
   return all.filter((_, index) => texts[index] !== texts[index + 1]);

@@ -75,14 +75,25 @@ script:
       ? t('The read asks {n} replica.|The read asks {n} replicas.', { n: Number(r) })
       : t('The write goes to {n} replica.|The write goes to {n} replicas.', { n: Number(w) });
   },
-  readAnswer: ({ steps }, { n, w }) => ({
+  readAnswer: ({ steps }, { n, r, w }) => ({
     text:
       steps.at(-1)?.answers[0]?.verdict === 'fresh'
         ? t('The read returns the latest version.')
         : t('The read misses the write.'),
-    detail:
-      2 * Number(w) > Number(n)
-        ? t('2 W > N, so any two write sets overlap.')
-        : t('2 W ≤ N, so two writes can miss each other.'),
+    detail: explainQuorums(Number(n), Number(r), Number(w)),
   }),
 });
+
+/** Gifford's two rules. Only the first one decides what the read returns. */
+function explainQuorums(n: number, r: number, w: number): string {
+  const numbers = { sum: r + w, all: n };
+  const reason =
+    r + w > n
+      ? t('R + W = {sum} > N = {all}, so the read set always overlaps the write set.', numbers)
+      : t('R + W = {sum} ≤ N = {all}, so the read set need not overlap the write set.', numbers);
+  const secondRule =
+    2 * w > n
+      ? t('A separate rule is about two writes: 2 W > N, so they always overlap.')
+      : t('A separate rule is about two writes: 2 W ≤ N, so they can miss each other.');
+  return `${reason} ${secondRule}`;
+}

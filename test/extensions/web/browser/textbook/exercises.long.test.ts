@@ -46,7 +46,8 @@ test.each([
   ['rumor', 'k=1&nodes=200', /is (1[4-9]|2[0-6])\.\d %.* 20\.3 %/],
   ['quorum', '', /returns the latest/],
   ['quorum', 'r=2', /misses the write/],
-  ['quorum', 'n=3&r=3&w=1', /returns the latest.*two writes can miss/],
+  ['quorum', 'n=7&r=3&w=4', /misses the write\. R \+ W = 7 ≤ N = 7, so .* A separate rule .* always overlap/],
+  ['quorum', 'n=3&r=3&w=1', /latest version\. R \+ W = 4 > N = 3, so .* A separate rule .* can miss/],
   ['quorum', 'n=3&r=1&w=3', /returns the latest/],
 ])('%s with "%s" has the answer of the book', (name, query, answer) => {
   expect(outputOf(name, query).text).toMatch(answer);
@@ -62,6 +63,20 @@ test.each([
   ['quorum', [/Before/, /write goes to 10/, /read asks 3/, /overlap in n9/]],
 ])('the %s has one step for each thing that happens', (name, steps) => {
   expect(outputOf(name, '').steps).toEqual(steps.map((step) => expect.stringMatching(step)));
+});
+
+test.each([
+  // The starts from 23 to 30: four of node 22, and one each of 7, 13 and 58.
+  ['node=30&event=join', 7],
+  // The starts from 36 to 41: three of node 35, and one each of 7 and 22.
+  ['node=41&event=crash', 5],
+])('the steps of "%s" count up to the %i rows of the answer', (query, all) => {
+  const { rows, steps } = outputOf('fingers', `bits=6&ids=2 7 13 22 35 41 50 58&${query}`);
+  const counts = steps.slice(1, -1).map((text) => /(\d+) of (\d+)/.exec(text)?.slice(1).map(Number));
+  expect(rows).toHaveLength(all);
+  expect(counts.map((count) => count?.[1])).toEqual(counts.map(() => all));
+  expect(counts[0][0]).toBeLessThan(all);
+  expect(counts.at(-1)[0]).toBe(all);
 });
 
 test('the picture follows a flood up to the largest TTL', () => {
