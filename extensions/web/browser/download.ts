@@ -22,11 +22,10 @@ function serializeDrawing(selector: string): Drawing | null {
   const copy = drawing.cloneNode(true) as SVGSVGElement;
   const { width, height: own } = drawing.getBoundingClientRect();
   addMessages(drawing, copy, own);
-  const height =
-    drawing.id === 'picture' && document.querySelector('.legend.exported') !== null ? addLegend(copy, width, own) : own;
+  const height = drawing.id === 'picture' ? addPanes(copy, width, own) : own;
   copy.setAttribute('width', String(width));
   copy.setAttribute('height', String(height));
-  const style = document.createElementNS(copy.namespaceURI, 'style');
+  const style = createShape('style', {});
   style.textContent = `${readStyles()}
 svg{background:var(--ground);font-family:${getComputedStyle(drawing).fontFamily}}`;
   copy.prepend(style);
@@ -46,11 +45,59 @@ function readStyles(): string {
 function addMessages(drawing: SVGSVGElement, copy: SVGSVGElement, height: number): void {
   const canvas = drawing.parentElement?.querySelector('canvas');
   if (canvas == null) return;
-  const image = document.createElementNS(copy.namespaceURI, 'image');
-  image.setAttribute('href', canvas.toDataURL());
-  image.setAttribute('width', '100%');
-  image.setAttribute('height', String(height));
-  copy.append(image);
+  copy.append(createShape('image', { href: canvas.toDataURL(), width: '100%', height }));
+}
+
+/** Adds what the page shows below or beside the picture. @returns the new height. */
+function addPanes(copy: SVGSVGElement, width: number, top: number): number {
+  let height = top;
+  const closeUp = document.querySelector('.close-up');
+  if (closeUp !== null) height = addCloseUp(copy, closeUp, height);
+  if (document.querySelector('.legend.exported') !== null) height = addLegend(copy, width, height);
+  copy.setAttribute('viewBox', `0 0 ${width} ${height}`);
+  return height;
+}
+
+/** Its caption and sentences are HTML, which an SVG file cannot have. @returns the new height. */
+function addCloseUp(copy: SVGSVGElement, closeUp: Element, top: number): number {
+  const { x, y, width, height } = closeUp.getBoundingClientRect();
+  // Its coordinates are those of the window.
+  const pane = createShape('svg', { y: top, width, height, viewBox: `${x} ${y} ${width} ${height}` });
+  pane.append(createShape('rect', { x, y, width, height, fill: 'var(--ground)' }));
+  for (const drawing of closeUp.querySelectorAll('svg')) {
+    const place = drawing.getBoundingClientRect();
+    const group = createShape('g', { class: 'close-up', transform: `translate(${place.x} ${place.y})` });
+    group.append(...drawing.cloneNode(true).childNodes);
+    pane.append(group);
+  }
+  for (const element of closeUp.querySelectorAll(':is(h2, p) *')) pane.append(...copyWords(element));
+  copy.append(pane);
+  return top + height;
+}
+
+/** The element's own text as SVG, with each word where the browser has put it. */
+function copyWords(element: Element): readonly SVGElement[] {
+  const { color: fill, fontSize, fontWeight } = getComputedStyle(element);
+  const style = { fill, 'font-size': fontSize, 'font-weight': fontWeight, 'dominant-baseline': 'central' };
+  const range = document.createRange();
+  return [...element.childNodes]
+    .filter((node) => node instanceof Text)
+    .flatMap((node) =>
+      [...node.data.matchAll(/\S+/g)].map(({ 0: word, index }) => {
+        range.setStart(node, index);
+        range.setEnd(node, index + word.length);
+        const { x, y, height } = range.getBoundingClientRect();
+        const text = createShape('text', { x, y: y + height / 2, ...style });
+        text.textContent = word;
+        return text;
+      }),
+    );
+}
+
+function createShape(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
+  const shape = document.createElementNS('http://www.w3.org/2000/svg', name);
+  for (const [key, value] of Object.entries(attributes)) shape.setAttribute(key, String(value));
+  return shape;
 }
 
 /** In pixels. `letter` is a generous width of one. */
@@ -63,18 +110,13 @@ function addLegend(copy: SVGSVGElement, width: number, top: number): number {
     if (getComputedStyle(entry).display === 'none') continue;
     const length = LEGEND.symbol + LEGEND.letter * entry.textContent.length + LEGEND.margin;
     if (x + length > width) [x, y] = [LEGEND.margin, y + LEGEND.row];
-    const group = document.createElementNS(copy.namespaceURI, 'g');
-    const text = document.createElementNS(copy.namespaceURI, 'text');
-    group.setAttribute('transform', `translate(${x} ${y})`);
-    text.setAttribute('transform', `translate(${LEGEND.symbol} 15)`);
-    text.setAttribute('fill', 'var(--text)');
-    text.setAttribute('font-size', '14');
+    const group = createShape('g', { transform: `translate(${x} ${y})` });
+    const text = createShape('text', { x: LEGEND.symbol, y: 15, fill: 'var(--text)', 'font-size': 14 });
     text.textContent = entry.lastChild?.textContent ?? '';
     group.append(entry.children[0].cloneNode(true), text);
     copy.append(group);
     x += length;
   }
-  copy.setAttribute('viewBox', `0 0 ${width} ${y + LEGEND.row}`);
   return y + LEGEND.row;
 }
 
