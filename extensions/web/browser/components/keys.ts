@@ -1,21 +1,33 @@
-import { useEffect, useEffectEvent } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 
 /** A presenter's remote must still work after a click on a checkbox, a slider or a list of options. */
 const TEXT_FIELDS = 'textarea, input:not([type=checkbox], [type=radio], [type=range])';
+/** The space bar presses these. */
+const BUTTONS = 'button, summary';
 
 /** Global keyboard shortcuts. They are off while a form field has the focus, and for a key that the focused element uses. */
 export function useKeys(keys: Readonly<Record<string, (() => void) | undefined>>): void {
+  // A click leaves the focus on its button. The space bar must then play the run, and not repeat the click.
+  const hasClicked = useRef(false);
   const onKey = useEffectEvent((event: KeyboardEvent) => {
     const { target, key, ctrlKey, metaKey, altKey } = event;
     const fields = key.startsWith('Page') ? TEXT_FIELDS : 'input, textarea, select';
-    const isBusy = target instanceof Element && target.closest(fields) !== null;
+    if (key === 'Tab') hasClicked.current = false;
+    const users = key === ' ' && !hasClicked.current ? `${fields}, ${BUTTONS}` : fields;
+    const isBusy = target instanceof Element && target.closest(users) !== null;
     const act = keys[key];
     if (isBusy || event.defaultPrevented || act === undefined || ctrlKey || metaKey || altKey) return;
     event.preventDefault();
     act();
   });
   useEffect(() => {
-    addEventListener('keydown', onKey);
-    return () => removeEventListener('keydown', onKey);
+    const onPointer = () => {
+      hasClicked.current = true;
+    };
+    const listening = new AbortController();
+    const { signal } = listening;
+    addEventListener('keydown', onKey, { signal });
+    addEventListener('pointerdown', onPointer, { signal, capture: true });
+    return () => listening.abort();
   }, []);
 }

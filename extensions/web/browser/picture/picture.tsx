@@ -188,7 +188,11 @@ function Process({
       className={`peer is-${node.tone}${groupClass(node.group)}${page.selected === address ? ' chosen' : ''}`}
       data-address={address}
       onClick={() => onSelect(address)}
-      onKeyDown={({ key }) => key === 'Enter' && onSelect(address)}
+      onKeyDown={(event) => {
+        if (event.key !== 'Enter' && event.key !== ' ') return;
+        event.preventDefault();
+        onSelect(address);
+      }}
     >
       <circle className="hit" {...around} />
       {/* The letter of a choice takes the place of the group's number. */}

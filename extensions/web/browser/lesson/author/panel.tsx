@@ -1,5 +1,5 @@
 /** The author's panel beside the picture: the list of stops, or the form of one. */
-import { type KeyboardEvent, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { canSwapWithPrevious, type Draft, type DraftStop, swapWithPrevious } from '../../../authoring/draft.ts';
 import { Confirm } from '../../components/confirm.tsx';
 import { formatClock } from '../../format.ts';
@@ -20,7 +20,7 @@ export function AuthorPanel({ page }: Pick<Props, 'page'>) {
   if (draft === null || mode !== 'writing') return null;
   const stop = draft.stops.find(({ id }) => id === open);
   return (
-    <section className="author" aria-label={t('Your lesson')} aria-busy={isBusy} onKeyDown={leaveSpaceToButtons}>
+    <section className="author" aria-label={t('Your lesson')} aria-busy={isBusy}>
       {stop === undefined ? (
         <StopList page={page} draft={draft} />
       ) : (
@@ -36,11 +36,6 @@ export function AuthorPanel({ page }: Pick<Props, 'page'>) {
       )}
     </section>
   );
-}
-
-/** Elsewhere on the page, the space bar plays the run. */
-function leaveSpaceToButtons(event: KeyboardEvent): void {
-  if (event.key === ' ' && event.target instanceof HTMLButtonElement) event.stopPropagation();
 }
 
 function StopList({ page, draft }: Props) {

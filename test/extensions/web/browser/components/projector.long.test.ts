@@ -42,6 +42,34 @@ describe.skipIf(executablePath === undefined)('on a projector', () => {
     await page.close();
   });
 
+  test('the requests have room for a wrong result with its reason, beside events and expectations', async () => {
+    const page = await project('chord-churn', '0:00');
+    await page.keyboard.press('!');
+    const wrong = page.locator('[aria-busy=false] .answers .wrong').first();
+    await wrong.locator('em').waitFor();
+    const parts = [
+      wrong,
+      ...['.answers ol', '.highlights li', '.expected li'].map((each) => page.locator(each).first()),
+    ];
+    const [row, list, ...others] = await Promise.all(parts.map((each) => each.boundingBox()));
+    expect(list.height).toBeGreaterThan(row.height + 40);
+    for (const { y, height } of [list, ...others]) expect(y + height).toBeLessThan(720 - 96);
+    await page.close();
+  });
+
+  test('the space bar presses the tab that the keyboard has reached, and plays after a click', async () => {
+    const page = await project('start/chord', '0:01');
+    await page.getByRole('tab', { name: 'Requests' }).click();
+    await page.keyboard.press('Tab');
+    await page.keyboard.press('Space');
+    await page.getByRole('tab', { name: 'Log', selected: true }).waitFor();
+    expect(await page.getByRole('button', { name: 'Pause' }).count()).toBe(0);
+    await page.getByRole('tab', { name: 'Requests' }).click();
+    await page.keyboard.press('Space');
+    await page.getByRole('button', { name: 'Pause' }).waitFor();
+    await page.close();
+  });
+
   test('a peer that has left the picture can be selected and restarted', async () => {
     const page = await project('chord-ring', '2:59.0');
     await page.getByLabel('Stopped processes').selectOption({ index: 1 });
