@@ -75,6 +75,7 @@ export function dispatch(context: SessionContext, lesson: LessonController, acti
     // Branches
     case 'without':
       branches.branchWithoutCause(context, action.cause);
+      if (action.closesExplanation) context.explainer.dismiss();
       return null;
     case 'whatIf':
       return branches.whatIf(context, action);

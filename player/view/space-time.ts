@@ -83,3 +83,12 @@ export function senderRows(rows: readonly LogEntry[]): (message: Pick<LogEntry, 
   });
   return ({ cause, bornUs }) => rowOf.get(cause) ?? rows.findLastIndex(({ timeUs }) => timeUs <= bornUs) + 0.4;
 }
+
+/**
+ * Where a message ends that the network lost: half a lane before its recipient. Half-way, it could
+ * end on the lane of a third process.
+ * @param spacing the distance from one lane to the next.
+ */
+export function findLossEnd(from: number, to: number, spacing: number): number {
+  return to - (Math.sign(to - from) * spacing) / 2;
+}

@@ -4,7 +4,7 @@
  * cross.
  */
 import { isLostInTransit, type LogEntry } from '../../player/playback/log-entry.ts';
-import { senderRows } from '../../player/view/space-time.ts';
+import { findLossEnd, senderRows } from '../../player/view/space-time.ts';
 import { clockText, type Flight } from '../../player/view/view-model.ts';
 import type { Address } from '../../sim/index.ts';
 import { Canvas } from '../screen/canvas.ts';
@@ -17,6 +17,8 @@ import type { PanelProps } from './panel.tsx';
 export interface Lane {
   readonly address: Address;
   readonly x: number;
+  /** If it is not that of the current run. */
+  readonly name?: string | undefined;
 }
 
 /** For the time at the left. */
@@ -48,6 +50,9 @@ export class Diagram {
   private readonly canvas: Canvas;
   private readonly rows: readonly LogEntry[];
   private readonly lanes: ReadonlyMap<Address, number>;
+  private readonly names: ReadonlyMap<Address, string>;
+  /** The columns from one lane to the next. */
+  private readonly spacing: number;
   private readonly props: PanelProps;
   private readonly flights: readonly Flight[];
   private readonly sentAt: ReturnType<typeof senderRows>;
@@ -62,9 +67,10 @@ export class Diagram {
     props: PanelProps,
     flights: readonly Flight[] = [],
   ) {
-    const step = lanes.length < 2 ? surface.columns : lanes[1].x - lanes[0].x;
-    this.heights = lanes.some(({ address }) => widthOf(props.view.texts.name(address)) >= step) ? 2 : 1;
-    this.nameWidth = this.heights * step - 1;
+    this.spacing = lanes.length < 2 ? surface.columns : lanes[1].x - lanes[0].x;
+    this.names = new Map(lanes.map(({ address, name }) => [address, name ?? props.view.texts.name(address)]));
+    this.heights = [...this.names.values()].some((name) => widthOf(name) >= this.spacing) ? 2 : 1;
+    this.nameWidth = this.heights * this.spacing - 1;
     this.surface = surface;
     // The last line is the present.
     this.rows = rows.slice(-Math.max(1, surface.rows - 1 - this.heights));
@@ -92,10 +98,9 @@ export class Diagram {
   }
 
   private drawLanes(): void {
-    const { view } = this.props;
     let lane = 0;
     for (const [address, x] of this.lanes) {
-      const name = clipStart(view.texts.name(address), this.nameWidth);
+      const name = clipStart(this.names.get(address) ?? '', this.nameWidth);
       const height = lane++ % this.heights;
       this.surface.text(x - (widthOf(name) >> 1), height, name, this.styleName(address));
       for (let y = height + 1; y < this.surface.rows; y++) this.surface.put(x, y, '┊', FAINT);
@@ -118,11 +123,10 @@ export class Diagram {
     else this.line(from, this.sentAt(entry), to, row, MESSAGE);
   }
 
-  /** A message that the network lost ends half-way. One that no process took goes all the way. */
+  /** A message that the network lost ends before its recipient. One that no process took goes all the way. */
   private drawLoss(entry: LogEntry, row: number, from: number, to: number): void {
     if (isLostInTransit(entry)) {
-      const middle = Math.round((from + to) / 2);
-      this.line(from, row, middle, row, WARN);
+      this.line(from, row, Math.round(findLossEnd(from, to, this.spacing)), row, WARN);
     } else {
       this.line(from, this.sentAt(entry), to, row, WARN);
     }
@@ -175,7 +179,7 @@ export class Diagram {
   }
 
   private drawCross(entry: LogEntry, y: number, from: number, to: number): void {
-    const x = isLostInTransit(entry) ? Math.round((from + to) / 2) : to + (from < to ? -1 : 1);
+    const x = isLostInTransit(entry) ? Math.round(findLossEnd(from, to, this.spacing)) : to + (from < to ? -1 : 1);
     this.surface.put(x, y, '×', bold(WARN));
   }
 

@@ -5,6 +5,7 @@ import {
   busiestProcesses,
   chooseDiagram,
   chooseLanes,
+  findLossEnd,
   latestRows,
   senderRows,
 } from '../../../player/view/space-time.ts';
@@ -23,6 +24,14 @@ describe('a space-time diagram', () => {
       [0, 1, 2, 3, 4, 5],
     ]);
     expect(busiestProcesses([row(1, 5), row(2, 5), row(2), row(0)], [5, 0, 1, 2], 2)).toEqual([2, 5]);
+  });
+
+  it.each([
+    [0, 10, 5],
+    [0, 20, 15],
+    [40, 0, 5],
+  ])('ends a lost message from %i to %i at %i, between the last two lanes on its way', (from, to, end) => {
+    expect(findLossEnd(from, to, 10)).toBe(end);
   });
 
   it('draws a message from the first row of the event that sent it', () => {

@@ -3,6 +3,7 @@
  * they were sent to where they arrived. Lost ones end in a cross.
  */
 
+import { findLossEnd } from '../../../../player/view/space-time.ts';
 import type { Flight } from '../../../../player/view/view-model.ts';
 import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';
@@ -42,6 +43,7 @@ export function Diagram({
 }: DiagramProps) {
   const hasTimes = flights !== undefined;
   const laneOf = new Map(lanes.map(({ address }, index) => [address, lanePosition(index, lanes.length, hasTimes)]));
+  const spacing = lanePosition(1, lanes.length, hasTimes) - lanePosition(0, lanes.length, hasTimes);
   const extraAbove = (row: number) =>
     extraHeights.reduce((sum, extra, index) => sum + extra * Math.min(1, Math.max(0, row - index)), 0);
   const yOf = (row: number) => TOP + (Math.max(row, -0.5) + 0.5) * rowHeight + extraAbove(row);
@@ -55,7 +57,14 @@ export function Diagram({
       ))}
       <LaneNames lanes={lanes} selected={selected} hasTimes={hasTimes} />
       {rows.map((row, index) => (
-        <Message key={rowKey(row, index)} row={row} y={yOf(index)} sentY={yOf(row.sentAt ?? 0)} laneOf={laneOf} />
+        <Message
+          key={rowKey(row, index)}
+          row={row}
+          y={yOf(index)}
+          sentY={yOf(row.sentAt ?? 0)}
+          laneOf={laneOf}
+          spacing={spacing}
+        />
       ))}
       {flights?.map((flight) => {
         const [from, to] = [laneOf.get(flight.from), laneOf.get(flight.to)];
@@ -129,13 +138,14 @@ interface MessageProps {
   readonly y: number;
   readonly sentY: number;
   readonly laneOf: ReadonlyMap<number, number>;
+  readonly spacing: number;
 }
 
-function Message({ row: { kind, process, peer, sentAt, isOnTheWay }, y, sentY, laneOf }: MessageProps) {
+function Message({ row: { kind, process, peer, sentAt, isOnTheWay }, y, sentY, laneOf, spacing }: MessageProps) {
   const [from, to] = [laneOf.get(peer), laneOf.get(process)];
   if (sentAt === null || from === undefined || to === undefined || from === to) return null;
   const isLost = kind === 'loss';
-  const end = isOnTheWay ? (from + to) / 2 : to;
+  const end = isOnTheWay ? findLossEnd(from, to, spacing) : to;
   return (
     <>
       <line

@@ -102,10 +102,12 @@ interface ReplayButtonProps {
 function ReplayButton({ sentence, explanation: { summary, conditions }, act }: ReplayButtonProps) {
   const cause = [...summary, ...conditions].filter(({ without }) => without !== undefined).indexOf(sentence);
   if (cause < 0) return null;
+  // The explanation is about the old run, and takes the place of the panels that show the new one.
+  const replay = () => act({ kind: 'without', cause, closesExplanation: true });
   return (
     <>
       {' '}
-      <button type="button" className="link" lang={language()} onClick={() => act({ kind: 'without', cause })}>
+      <button type="button" className="link" lang={language()} onClick={replay}>
         {t('Replay without this')}
       </button>
     </>

@@ -115,7 +115,7 @@ describe.skipIf(executablePath === undefined)('the page', () => {
       await page.locator('.causes[aria-busy=false]').waitFor({ state: 'attached' });
       await button('Replay without this').first().click();
       await reads('.notice', /^Started branch 1: /);
-      await page.keyboard.press('Escape');
+      expect(await page.locator('.why').count()).toBe(0);
       await page.getByRole('tab', { name: 'Branches' }).click();
       await reads('.branch.current', 'branch 1');
       await button('Compare').last().click();
