@@ -70,28 +70,27 @@ function addCloseUp(copy: SVGSVGElement, closeUp: Element, top: number): number 
     group.append(...drawing.cloneNode(true).childNodes);
     pane.append(group);
   }
-  for (const element of closeUp.querySelectorAll(':is(h2, p) *')) pane.append(...copyWords(element));
+  for (const element of closeUp.querySelectorAll('h2, p')) pane.append(...copyWords(element));
   copy.append(pane);
   return top + height;
 }
 
-/** The element's own text as SVG, with each word where the browser has put it. */
+/** The element's text as SVG, with each word where the browser has put it. */
 function copyWords(element: Element): readonly SVGElement[] {
   const { color: fill, fontSize, fontWeight } = getComputedStyle(element);
   const style = { fill, 'font-size': fontSize, 'font-weight': fontWeight, 'dominant-baseline': 'central' };
   const range = document.createRange();
-  return [...element.childNodes]
-    .filter((node) => node instanceof Text)
-    .flatMap((node) =>
-      [...node.data.matchAll(/\S+/g)].map(({ 0: word, index }) => {
-        range.setStart(node, index);
-        range.setEnd(node, index + word.length);
-        const { x, y, height } = range.getBoundingClientRect();
-        const text = createShape('text', { x, y: y + height / 2, ...style });
-        text.textContent = word;
-        return text;
-      }),
-    );
+  return [...element.childNodes].flatMap((node) => {
+    if (node instanceof Element) return copyWords(node);
+    return [...(node.textContent ?? '').matchAll(/\S+/g)].map(({ 0: word, index }) => {
+      range.setStart(node, index);
+      range.setEnd(node, index + word.length);
+      const { x, y, height } = range.getBoundingClientRect();
+      const text = createShape('text', { x, y: y + height / 2, ...style });
+      text.textContent = word;
+      return text;
+    });
+  });
 }
 
 function createShape(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {

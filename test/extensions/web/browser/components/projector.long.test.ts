@@ -38,11 +38,12 @@ describe.skipIf(executablePath === undefined)('on a projector', () => {
     const events = await page.locator('.highlights[open]').boundingBox();
     expect(repair.y + repair.height).toBeLessThanOrEqual(Math.min(720, events.y + events.height));
     expect((await page.locator('.step-list').boundingBox()).height).toBeGreaterThanOrEqual(250);
+    expect((await page.locator('.answers ol').boundingBox()).height).toBeGreaterThanOrEqual(140);
     expect(await page.locator('.hops').isVisible()).toBe(true);
     await page.close();
   });
 
-  test('the requests have room for a wrong result with its reason, beside events and expectations', async () => {
+  test.runIf(isFull)('the requests of chord-churn have room for a wrong result with its reason', async () => {
     const page = await project('chord-churn', '0:00');
     await page.keyboard.press('!');
     const wrong = page.locator('[aria-busy=false] .answers .wrong').first();

@@ -26,7 +26,8 @@ describe.skipIf(executablePath === undefined)('the close-up in the browser', () 
       const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()]);
       return readFileSync(await file.path());
     };
-    expect(String(await save('Picture, as SVG'))).toMatch(/class="pointer is-wrong".*>Close-up<.*>crashed<.*>just</s);
+    const shapes = String(await save('Picture, as SVG')).split('</style>')[1];
+    expect(shapes).toMatch(/class="pointer is-wrong".*>Close-up<.*>crashed<.*>just</s);
     const stage = await page.locator('.stage').boundingBox();
     expect((await save('Picture, as PNG')).readUInt32BE(20)).toBe(2 * stage.height);
     await box.click();
