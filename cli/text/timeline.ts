@@ -3,12 +3,13 @@
 import { maxOf, sumOf } from '../../sim/base/collections.ts';
 import { counted } from '../../sim/base/format.ts';
 import type { ResponseText } from '../../sim/contract/describe.ts';
+import { formatFollowers } from '../../sim/report/followers.ts';
 import { formatInstant } from '../../sim/report/incident-text.ts';
 import { nameOperation } from '../../sim/report/metrics/operations.ts';
 import { formatChange, type ReactionLine } from '../../sim/report/reactions.ts';
 import type { Report } from '../../sim/report/report.ts';
 import { formatResult, type Result } from '../../sim/report/requests.ts';
-import { formatFollowers, listTimeline, type TimelineEntry } from '../../sim/report/timeline.ts';
+import { listTimeline, type TimelineEntry } from '../../sim/report/timeline.ts';
 import type { ActionLine, AnswerLine, UnservedLine } from '../../sim/report/transcript.ts';
 import { fillLines, hangingIndent, pad, paragraph, type ReportLayout, widthOf, wrapText } from './layout.ts';
 import { responseTableLines } from './response-table.ts';

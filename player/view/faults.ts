@@ -1,9 +1,9 @@
 /** The report's table of faults, and the lines of its timeline that have no marker, for both UIs. */
 import type { Simulation } from '../../sim/index.ts';
 import { type BadRequest, listBadRequests } from '../../sim/report/bad-requests.ts';
+import { listFaultLines } from '../../sim/report/fault-lines.ts';
 import { formatIncidents, nameIncident, summarizeRepair } from '../../sim/report/incident-text.ts';
 import { type Incident, listIncidents } from '../../sim/report/incidents.ts';
-import { listFaultLines } from '../../sim/report/timeline.ts';
 
 export interface Faults {
   readonly incidents: readonly Incident[];

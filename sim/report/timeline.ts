@@ -1,81 +1,11 @@
-/** The lines of a run in order of time, with those about the ends and the repairs of faults. */
-import { groupBy } from '../base/collections.ts';
-import { formatNumber } from '../base/format.ts';
-import { BY_CHURN } from '../engine/observer.ts';
-import { FAULTS } from '../faults/kinds.ts';
-import type { Moment } from '../observers/recovery/fault-log.ts';
-import type { Simulation } from '../simulation/simulation.ts';
-import { textContextOf } from '../steps/text.ts';
-import { describeChurn, type FaultSpan, listFaultSpans } from './fault-spans.ts';
-import { describeHit } from './faults.ts';
-import { formatInstant } from './incident-text.ts';
-import type { Incident } from './incidents.ts';
+/** All lines of a transcript in order of time. */
+import type { FaultLine } from './fault-lines.ts';
 import type { ReactionLine } from './reactions.ts';
 import type { TranscriptLine, TranscriptReport } from './transcript.ts';
-
-export interface FaultLine {
-  /** `began` is only for churn and repeated faults: a timed one has the line of its action. */
-  readonly kind: 'began' | 'ended' | 'repaired' | 'unrepaired';
-  readonly startUs: number;
-  /** The last event before that time. */
-  readonly event: number;
-  readonly what: string;
-}
-
-/** What a line says about those of its kind that follow it and are left out. */
-export interface Followers {
-  readonly similar?: number;
-  /** The time of the last of them, and the name of its process. */
-  readonly untilUs?: number;
-  readonly lastAt?: string;
-}
 
 export interface TimelineEntry {
   readonly us: number;
   readonly line: TranscriptLine | ReactionLine | FaultLine;
-}
-
-const ENDINGS: Readonly<Record<string, string>> = {
-  heal: 'healed',
-  resume: 'resumed',
-  restart: 'restarted',
-  restartHost: 'restarted',
-};
-
-export function listFaultLines(simulation: Simulation, incidents: readonly Incident[]): readonly FaultLine[] {
-  const spans = listFaultSpans(simulation);
-  const lines = [
-    ...spans.flatMap((span) => (span.repeats ? describeRepeating(span, simulation) : describeEnd(span, simulation))),
-    ...listRepairs(incidents, simulation),
-  ];
-  return lines.sort((a, b) => a.startUs - b.startUs);
-}
-
-const toLine = (kind: FaultLine['kind'], { us, event }: Moment, what: string) => ({ kind, startUs: us, event, what });
-
-function describeRepeating({ name, began, ended, firings }: FaultSpan, simulation: Simulation): readonly FaultLine[] {
-  const counts = firings[0].fault === BY_CHURN ? ` (${describeChurn(simulation)})` : '';
-  const start = toLine('began', began, `began: ${name}${counts}`);
-  return ended === null ? [start] : [start, toLine('ended', ended, `ended: ${name}`)];
-}
-
-function describeEnd({ name, ended, firings }: FaultSpan, simulation: Simulation): readonly FaultLine[] {
-  const last = firings.at(-1);
-  if (ended === null || last === undefined || last.isEndedByAction) return [];
-  const { endedBy = '' } = FAULTS[last.kind] ?? {};
-  const subject = endedBy === 'heal' || endedBy === '' ? name : describeHit(last, textContextOf(simulation));
-  return [toLine('ended', ended, `${ENDINGS[endedBy] ?? 'ended'}: ${subject}`)];
-}
-
-/** A fault within churn may have the same repair as the churn. */
-function listRepairs(incidents: readonly Incident[], { nowUs, events }: Simulation): readonly FaultLine[] {
-  const damaged = incidents.filter(({ repair }) => repair === 'done' || repair === 'open');
-  return [...groupBy(damaged, ({ repairedUs }) => repairedUs)].map(([us, [{ state, repairedEvent }]]) => {
-    const detail = state ? `: ${state}` : '';
-    return us === null
-      ? toLine('unrepaired', { us: nowUs, event: events }, `not repaired${detail}`)
-      : toLine('repaired', { us, event: repairedEvent ?? events }, `repaired${detail}`);
-  });
 }
 
 /**
@@ -95,11 +25,4 @@ export function listTimeline(transcript: TranscriptReport, nowUs: number): reado
   const findUs = (line: TimelineEntry['line']) =>
     'question' in line ? (line.endUs ?? line.overdueUs ?? nowUs) : line.startUs;
   return ordered.map((line) => ({ us: findUs(line), line })).sort((a, b) => a.us - b.us);
-}
-
-/** `(5 more, the last by n7 at 21.828s)`; empty for none. */
-export function formatFollowers({ similar = 0, untilUs = 0, lastAt = '', at }: Followers & { at: string }): string {
-  const who = lastAt === at || lastAt === '' ? '' : `by ${lastAt} `;
-  const last = `${similar === 1 ? '' : ', the last'} ${who}at ${formatInstant(untilUs)}`;
-  return similar === 0 ? '' : `(${formatNumber(similar)} more${last})`;
 }
