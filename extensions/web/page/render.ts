@@ -1,11 +1,13 @@
 /** A run and the simulator as one HTML file. */
 
 import type { Source } from '../../../loader/load.ts';
+import { InputError } from '../../../loader/process/errors.ts';
 import type { Pace } from '../../../loader/process/pace.ts';
 import type { LoadedRecording } from '../../../loader/recording.ts';
 import { createLesson } from '../../../player/lesson/lesson.ts';
 import { findOpening } from '../../../player/playback/first-failure.ts';
 import { Player } from '../../../player/playback/player.ts';
+import { StartupError } from '../../../player/playback/runner.ts';
 import type { RunData } from '../../../player/run-data.ts';
 import { listHostedCode } from '../../../sim/contract/hosting.ts';
 import { isLecture } from '../../../sim/recording/lecture.ts';
@@ -27,11 +29,16 @@ export async function renderPage(run: Run, { signal, onProgress, ...clock }: Pag
     signal?.throwIfAborted();
   };
   const pace = { nowMs: clock.nowMs, turn };
-  const data = await ('recording' in run ? recordingRun(run, pace) : scenarioRun(run, pace));
+  const data = await ('recording' in run ? recordingRun(run, pace) : scenarioRun(run, pace)).catch(explainStartup);
   const html = renderHtmlFile('recording' in run ? run.scenario.title : run.title, data, await bundle(run.code));
   // `replay` reads such a file too.
   if (data.recording !== null) checkFileSize(Buffer.byteLength(html));
   return html;
+}
+
+function explainStartup(error: unknown): never {
+  if (!(error instanceof StartupError)) throw error;
+  throw new InputError(`An HTML file would show nothing, because the run cannot start: ${error.message}`);
 }
 
 type PageControl = Pace & { readonly signal?: AbortSignal; readonly onProgress?: () => void };
