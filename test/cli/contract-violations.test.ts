@@ -76,11 +76,6 @@ describe('a machine that throws', () => {
     expect(simulation.events).toEqual(events);
   });
 
-  test('at its start leaves nothing for an HTML file to show', async () => {
-    const { err, code } = await run('start', '--no-tui', '--page', 'start.html');
-    expect([code, err]).toEqual([2, expect.stringMatching(/cannot start: n0 threw on start/)]);
-  });
-
   test('at its start is reported without a state', async () => {
     const { out, code } = await run('start');
     expect(code).toBe(1);

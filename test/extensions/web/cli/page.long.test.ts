@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import packageJson from '../../../../package.json' with { type: 'json' };
 import { copiedFolder } from '../../../cli/transcript.ts';
+import { systems } from '../../../cli/violating-system.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { writeCourse } from '../../../support/cli/small-course.ts';
 import { outputOf, sim } from '../../support/shell.ts';
@@ -34,6 +35,12 @@ test('a page has all that its run needs, and opens where something goes wrong', 
   expect(await runIn('a.recording')).toEqual({ ...plain, seed: '7', recording: textOf('a.recording'), event: 0 });
   await sim(['page', 'a.recording', '--out', 'b.html', '--seed', '3'], { env });
   expect(textOf('b.html')).toContain('Not as recorded: seed=3');
+});
+
+test('a run that cannot start has nothing for a page to show', async () => {
+  writeFiles(env.INIT_CWD, { 'broken.yaml': '{ system: breakers, variant: start, duration: 1s }' });
+  const { code, err } = await sim(['page', 'broken.yaml', '--out', 'broken.html'], { env, systems });
+  expect([code, err]).toEqual([2, expect.stringContaining('cannot start: n0 threw on start')]);
 });
 
 test('the page of a lesson opens at its first stop, and a page needs a folder', async () => {
