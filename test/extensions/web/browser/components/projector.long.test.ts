@@ -34,7 +34,7 @@ describe.skipIf(executablePath === undefined)('on a projector', () => {
   test('the repair is in sight without a click, and takes no room from the steps or the distances', async () => {
     // The story is over, so a lookup is drawn again.
     const page = await project('start/chord', '0:40');
-    const repair = await page.locator('.highlights li', { hasText: 'its successor' }).first().boundingBox();
+    const repair = await page.locator('.highlights').getByText('repaired +').boundingBox();
     const events = await page.locator('.highlights[open]').boundingBox();
     expect(repair.y + repair.height).toBeLessThanOrEqual(Math.min(720, events.y + events.height));
     expect((await page.locator('.step-list').boundingBox()).height).toBeGreaterThanOrEqual(250);
