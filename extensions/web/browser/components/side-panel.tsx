@@ -2,7 +2,6 @@
 
 import { useState } from 'react';
 import type { ExpectationStatus } from '../../../../player/view/expectations.ts';
-import { formatCounts } from '../../../../sim/report/requests.ts';
 import { ENGLISH, language, t, tRun, tVerdict } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { Outline } from '../worker/outline.ts';
@@ -69,10 +68,7 @@ function OperationList({ page, act }: SidePanelProps) {
   const columns = scene.table?.columns;
   return (
     <section className="answers">
-      <p className="hint">
-        {/* While the run plays, the count of unfinished requests would come and go with each of them. */}
-        {tRun(formatCounts(page.playing ? { ...counts, unfinished: 0 } : counts))}
-      </p>
+      <p className="hint">{tRun(counts)}</p>
       {answers.length === 0 && (
         <p className="hint">
           {page.playing ? t('No responses yet.') : t('No responses yet. Press Play, or go to a later time.')}

@@ -112,7 +112,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
         scene,
         held: 'held',
         followedId: 7,
-        counts: { correct: 2, wrong: 1, noResult: 1, unfinished: 0 },
+        counts: '2 correct, 1 wrong, 1 no result',
       }),
     );
     await harness.clickAll('.answers button');

@@ -145,6 +145,6 @@ test('the timeline and the events have each request that the counts have, also a
     'no result (unserved)',
     'wrong (in vain)',
   ]);
-  expect(counts).toMatchObject({ wrong: 1, noResult: 2 });
+  expect(counts).toBe('1 correct, 1 wrong, 2 no result');
   expect(eventRows.filter(({ isWrong }) => isWrong)).toHaveLength(3);
 });
