@@ -12,6 +12,7 @@ export const PERCENTILES = {
   'p99.9': 999,
 } as const;
 
+/** The name of a percentile, such as `p99`. */
 export type Percentile = keyof typeof PERCENTILES;
 
 /** A percentile of values in ascending order, by nearest rank; `NaN` if there are none. */

@@ -68,8 +68,3 @@ export interface Effect<P extends ProtocolTypes = ProtocolTypes> {
   /** Group, timer kind, `idle` or `crash`; '' where unused. */
   readonly name: string;
 }
-
-/** The next step uses the same rows, so code that keeps an effect needs a copy. */
-export function copyEffect<P extends ProtocolTypes>({ kind, target, value, tag, us, name }: Effect<P>): Effect<P> {
-  return { kind, target, value, tag, us, name };
-}

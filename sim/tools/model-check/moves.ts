@@ -53,7 +53,7 @@ export function enabledMoves(at: ModelState, model: Model): readonly Move[] {
     if (processes[each.to].status === 'up' || !isAwaited(each, at)) moves.push({ kind: 'deliver', message });
   });
   requests.forEach((each, request) => {
-    const isDue = canBeNext(timeoutName(each.id), processes[each.from]);
+    const isDue = canBeNext(timeoutName(each.id), processes[each.from].countdowns);
     if (each.failure === 'timeout' ? isDue : each.failure !== null) moves.push({ kind: 'fail', request });
     if (each.mayReset) moves.push({ kind: 'reset', request });
     if (isDue && left.timeouts > 0 && canTimeOutEarly(each, at)) moves.push({ kind: 'timeout', request });
@@ -84,7 +84,7 @@ const nameOf = ({ timer, id }: ModelTimer) => timerName(timer.kind, id);
 function canFire(timer: ModelTimer, process: ModelProcess, at: ModelState, { bounds: { rounds } }: Model): boolean {
   const { timers, countdowns, fired } = process;
   const countFired = (each: ModelTimer) => fired[each.timer.kind] ?? 0;
-  if (!canBeNext(nameOf(timer), process)) return false;
+  if (!canBeNext(nameOf(timer), process.countdowns)) return false;
   if (countFired(timer) < rounds) return true;
   if (countFired(timer) > sumOf(Object.values(fired), (count) => Math.min(count, rounds))) return false;
   const mayTimeOut = ({ from, failure }: ModelRequest) =>

@@ -6,7 +6,6 @@
  * model keeps upper bounds on the differences of due times: a *difference bound matrix* (Dill 1989).
  */
 import type { RequestId } from '../../contract/protocol-types.ts';
-import type { ModelProcess } from './state.ts';
 
 /** A timer, or the timeout of a request. */
 export interface Countdown {
@@ -30,7 +29,7 @@ export const timerName = (kind: string, id: number) => `${kind} ${id}`;
 export const timeoutName = (id: RequestId) => `#${id}`;
 
 /** Whether no other countdown of the process is certainly due before this one. */
-export function canBeNext(name: string, { countdowns }: ModelProcess): boolean {
+export function canBeNext(name: string, countdowns: readonly Countdown[]): boolean {
   return countdowns.every((other) => !isBefore(other, name));
 }
 
