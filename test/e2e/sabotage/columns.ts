@@ -32,11 +32,11 @@ const systems = new Map(Object.entries(own));
 const pathOf = (name: string) => fileURLToPath(new URL(name, import.meta.url));
 const scenarioOf = (row: Circumstance) => ({ ...SCENARIO, ...row.scenario });
 
-export function withProgress(row: Circumstance, property = 'progress'): Circumstance {
+export function withProgress(row: Circumstance, property = 'progress', within = '10s'): Circumstance {
   const scenario = scenarioOf(row);
   return {
     ...row,
-    scenario: { ...scenario, expect: [...scenario.expect, { [property]: 'stable within 10s of quiescence' }] },
+    scenario: { ...scenario, expect: [...scenario.expect, { [property]: `stable within ${within} of quiescence` }] },
   };
 }
 

@@ -200,7 +200,8 @@ describe.each(Object.entries(ROWS))('a system that %s', (name, row) => {
 
 describe.each(Object.entries(ROWS).filter(([name]) => name.includes('fails half')))('a system that %s', (_, row) => {
   test('also violates "correct results" alone', async () => {
-    const { code, text } = await COLUMNS.run(withProgress(row, 'correct results'));
+    // By then gossip has spread its first versions, so only the missing results remain.
+    const { code, text } = await COLUMNS.run(withProgress(row, 'correct results', '20s'));
     expect({ code, text }).toEqual({ code: 1, text: expect.stringMatching(/ended\s+without\s+a\s+result/) });
   });
 });
