@@ -51,7 +51,12 @@ describe.skipIf(executablePath === undefined)('in a browser', () => {
     await page.getByRole('heading', { name: 'A peer joins (as in version 0.4.0)' }).waitFor();
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Save the grades as CSV' }).click();
-    expect(parseCsv(readFileSync(await (await download).path(), 'utf8'))).toMatchObject(expected);
+    expect(parseCsv(readFileSync(await (await download).path(), 'utf8'))).toMatchObject(
+      // José has submitted a file and a link, and today each names the other.
+      expected.map((row) =>
+        row.file.startsWith('jose') ? { ...row, remarks: expect.stringMatching(/also on jose/) } : row,
+      ),
+    );
   });
 
   test('progress of 0.4.0 continues in the reworded lesson, at its second question and with its two attempts', async () => {
