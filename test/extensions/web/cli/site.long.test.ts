@@ -161,9 +161,9 @@ test('a scenario of Peerscope that cannot be read is left out, and a folder that
     (real) => (path: string, options: never) =>
       `${path}`.endsWith('/scenarios') ? ['gone.yaml'] : real(path, options),
   );
-  replace(fs, 'writeFileSync', (real) => (path: string, content: string) => {
-    if (`${path}`.startsWith(folder)) throw denied();
-    real(path, content);
+  replace(fs, 'openSync', (real) => (path: string, flags: string, mode: number) => {
+    if (`${path}`.startsWith(folder) && flags === 'wx') throw denied();
+    return real(path, flags, mode);
   });
   expect(await sim(['web', '--build', 'empty'], { env })).toEqual({
     code: 2,
