@@ -157,8 +157,8 @@ describe('the comparison', () => {
     const { press, screen } = openScenario('demo/chord', { size: { columns: 80, rows: 14 } });
     press('end', 'x', 'c', ...type('52'), 'c');
     const summary = screen();
-    expect(summary).toContain('the system recovers after');
-    expect(summary).not.toContain('peers');
+    expect(summary).toContain('crash 52: repaired after');
+    expect(summary).not.toMatch(/members +10 peers/);
     press('down');
     const top = screen();
     expect(top).toMatch(/members +10 peers +9 peers/);
