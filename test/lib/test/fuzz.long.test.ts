@@ -8,7 +8,9 @@ import { findFuzzFailure } from './fuzz-message.ts';
 
 const folder = temporaryFolder();
 
-test('an endless handler makes the test undecided, with its seed', async () => {
+test('an endless handler makes the test undecided, with its seed', async ({ onTestFinished }) => {
+  const { random } = Math;
+  onTestFinished(() => expect(Math.random, 'later tests may draw again').toBe(random));
   const stabilize = () => {
     for (;;);
   };
