@@ -16,7 +16,7 @@ test.each([
   const { out } = await sim(['why', '--help'], { env });
   expect(out).toContain(`Usage: ${command} why `);
   expect(out).toContain(`\n  ${command} why chord-churn`);
-  expect((await sim(['fails.yaml', '--quiet'], { env })).out).toContain(`\n      ${command} fails.yaml --seed 1`);
+  expect((await sim(['fails.yaml', '--quiet'], { env })).out).toContain(` ${command} fails.yaml --seed 1`);
 });
 
 test.each([

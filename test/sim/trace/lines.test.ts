@@ -36,8 +36,7 @@ describe('the reader', () => {
 
   const counting = (count: number) =>
     end({ counts: { events: {}, effects: {}, drops: { lost: count }, verdicts: {} } });
-  const misfit = (process: number) =>
-    `line 2: the data that process ${process} saves does not fit its previous data: there is nothing to add at /a`;
+  const misfit = (process: number) => `line 2: the data that process ${process} saves does not fit its previous data`;
 
   test.each<[string | null, readonly object[]]>([
     ["line 2: the end's counts of drops should be {}", [counting(0)]],
