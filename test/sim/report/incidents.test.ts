@@ -11,7 +11,8 @@ const RING = 'system: chord, nodes: 8, duration: 1m, config: { idBits: 8, stabil
 const report = (keys: string) => reportOf(runText(`{ ${keys} }`), { title: '', file: '', overrides: [] });
 
 test('a request that ends long after the repair counts for its fault, at the time of its end', () => {
-  const { incidents } = report(`system: news, variant: described, duration: 30s, config: { areas: [sport], phase: together },
+  const { incidents } =
+    report(`system: news, variant: described, duration: 30s, config: { areas: [sport], phase: together },
     pace: demonstration,
     participants: { ida: { subscriptions: [sport] }, agent: { role: agent }, database: { role: database },
       east: { role: node, replicas: 1 }, west: { role: node, replicas: 1 } },
