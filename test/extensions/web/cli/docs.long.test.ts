@@ -76,11 +76,39 @@ test('a page has the first heading as its title, at any depth and after other te
 test('each page that has moved leads to one that exists', () => {
   const pages = docPages('.');
   const targets = pages.flatMap(({ name, html }) => {
-    const link = /id="moved" href="(.*?)\.html"/.exec(html)?.[1];
+    const link = /id="moved" href="(.*?)\.html/.exec(html)?.[1];
     return link === undefined ? [] : posix.join(posix.dirname(name), link);
   });
   expect(targets).not.toEqual([]);
   expect(
     targets.filter((target) => !existsSync(`${target}.md`) && !existsSync(`scenarios/${target}.recording`)),
   ).toEqual([]);
+});
+
+/** The pages of the manual of 0.20.0, by folder. Courses and papers may link to them. */
+const PUBLISHED_PAGES = {
+  '.': 'README',
+  explanation: `architecture comparison concepts decisions model results`,
+  'how-to': `change-a-rule change-peerscope explain-a-failure export find-bugs from-peersim grade install
+    run-live run-studies teach test-ordinary-code test-programs test-properties translate
+    write-a-protocol write-lessons`,
+  reference: `commands contract corrections dashboard data-files expectations fields hosted-code lesson maelstrom
+    protocol-api recording report scenario scene settings study trace web-ui`,
+  systems: `chord gossip news supernode superpeer`,
+  tutorials: `first-library first-live-network first-program first-protocol first-run first-study kademlia`,
+  examples: `README bittorrent-dht/README course/README famous/README famous/newer-write-loses/README
+    famous/old-plan-wins/README famous/paid-twice/README famous/paxos-forgotten-promise/README
+    famous/raft-deaf-server/README famous/raft-figure-8/README famous/raft-forgotten-vote/README
+    famous/raft-leader-election/README famous/raft-log-replication/README famous/raft-stale-read/README
+    famous/raft-two-removals/README famous/raft/README famous/retry-storm/README
+    famous/two-holders/README famous/two-main-databases/README famous/two-phase-commit/README
+    libp2p/README library/README liferaft/README study/README yjs/README`,
+};
+
+test('each page that a release has published is served, or leads to its new place', () => {
+  const served = docPages('.').map(({ name }) => name);
+  const published = Object.entries(PUBLISHED_PAGES).flatMap(([part, names]) =>
+    names.split(/\s+/).map((name) => posix.join('docs', part, name)),
+  );
+  expect(published.filter((name) => !served.includes(name))).toEqual([]);
 });
