@@ -10,7 +10,7 @@ import { systems } from '../../protocols/registry.ts';
 import { Simulation } from '../../sim/index.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { compareEffects } from '../../sim/tools/compare/effects.ts';
-import { CASE_FACTOR } from '../support/protocols/model-based.ts';
+import { CASE_FACTOR } from '../support/long.ts';
 import { randomScenarios } from './random-scenarios.ts';
 
 const against = process.env.PEERSCOPE_AGAINST ?? 'HEAD';

@@ -1,6 +1,6 @@
 /**
  * The map of the neighbourhood of the defaults. In each cell nearly all results are good, or a warning
- * names a remedy that makes them so. `PEERSCOPE_MAP=1` prints the share of good results in each cell.
+ * names a remedy that makes them so. `--reporter=verbose` prints the share of good results in each cell.
  */
 import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../sim/base/time.ts';
@@ -19,8 +19,7 @@ describe.each(ROWS)(
     test.each(cells.map((cell) => [cell.join(' '), cell] as const))('%s', { timeout: 600_000 }, (name, cell) => {
       const { good, advice, simulation } = runWith(scenario, cell);
       const advised = advice.length === 0 ? good : runWith(scenario, [...cell, ...advice]).good;
-      if (process.env.PEERSCOPE_MAP)
-        process.stdout.write(`${system} ${name}\t${good}\t${advised}\t${advice.join(' ')}\n`);
+      console.log(`${system} ${name}\t${good}\t${advised}\t${advice.join(' ')}`);
       expect(advised, `good results with the advice [${advice}]`).toBeGreaterThanOrEqual(NEARLY_ALL);
       if (good < NEARLY_ALL && cell[0] === 'nodes=16') {
         const lateCrash = `faults={ at: ${simulation.nowUs - SECOND}us, crash: any }`;

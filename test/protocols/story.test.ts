@@ -5,7 +5,7 @@ import { allProcesses, SECOND, Simulation } from '../../sim/index.ts';
 import { formatReaction, listLatestReactions, type ReactionLine } from '../../sim/report/reactions.ts';
 import { buildTranscript, SOME_RESULTS } from '../../sim/report/transcript.ts';
 import { loadText, runText } from '../support/load-text.ts';
-import { runs } from '../support/long.ts';
+import { CASE_FACTOR, runs } from '../support/long.ts';
 import { fc, test } from '../support/property.ts';
 import { listClaims, listFacts, listReasons } from './story.ts';
 
@@ -106,7 +106,7 @@ describe.each(Object.entries(SYSTEMS))('%s', (system, setups) => {
     seed: fc.integer({ min: 1, max: 1000 }),
   };
 
-  test.prop(inputs, { numRuns: runs(Number(process.env.PEERSCOPE_CASES ?? 1) * 15) })(
+  test.prop(inputs, { numRuns: runs(CASE_FACTOR * 15) })(
     'the reactions mention each kind of loss, give true reasons, and end in the final states',
     ({ setup, fault, role, count, seed }) => {
       const keys = `system: ${system}, seed: ${seed}, ${setup}`;

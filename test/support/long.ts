@@ -9,6 +9,10 @@ export const isFull = process.env.PEERSCOPE_FULL === '1';
 /** Whether this is `npm run test:random`: all tests with new random cases. */
 export const isRandom = process.env.PEERSCOPE_RANDOM === '1';
 
+/** `PEERSCOPE_CASES=20` runs twenty times the random cases. */
+export const CASE_FACTOR = Number(process.env.PEERSCOPE_CASES ?? 1);
+if (!(CASE_FACTOR > 0)) throw new Error('PEERSCOPE_CASES must be a positive number');
+
 /** This number of random cases in `npm run test:all`, and otherwise a third of it. */
 export function runs(count: number): number {
   return isFull ? count : Math.ceil(count / 3);

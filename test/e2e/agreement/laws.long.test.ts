@@ -6,13 +6,13 @@ import { Simulation } from '../../../sim/index.ts';
 import { collectStatistics } from '../../../sim/report/metrics/statistics.ts';
 import { measureMetric } from '../../../sim/report/metrics/value.ts';
 import { loadText } from '../../support/load-text.ts';
-import { eachNth, isFull, sample } from '../../support/long.ts';
+import { CASE_FACTOR, eachNth, isFull, sample } from '../../support/long.ts';
 import { test } from '../../support/property.ts';
 import { SINGLE_RUNS } from '../../support/shipped.ts';
 import { anyRun, FAULTS, type LawRun, planRun, STARTERS, toCommand } from './law-runs.ts';
 import { findContradictions } from './laws.ts';
 
-const CASES = (isFull ? 100 : 8) * Number(process.env.PEERSCOPE_CASES ?? 1);
+const CASES = (isFull ? 100 : 8) * CASE_FACTOR;
 
 const listUnexcused = (plan, options = {}) =>
   findContradictions(plan, options).filter(({ excuse }) => excuse === undefined);

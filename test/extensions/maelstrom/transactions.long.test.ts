@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Request } from '../../../extensions/maelstrom/types.ts';
 import type { DataType, MicroOperation } from '../../../extensions/maelstrom/workloads/txn-history.ts';
+import { CASE_FACTOR } from '../../support/long.ts';
 import { ok, runTest, scriptedProgram } from './harness.ts';
 import { findViolations, OK, REFUSED, toRequest, UNKNOWN } from './transactions.ts';
 
@@ -81,7 +82,7 @@ describe.each(['list', 'register'] as const)('over a %s', (type) => {
       verdicts[`${isValid}`]++;
       expect(Object.keys(findViolations(type, model, history)).length === 0).toBe(isValid);
     };
-    const numRuns = 1000 * Number(process.env.PEERSCOPE_CASES ?? 1);
+    const numRuns = 1000 * CASE_FACTOR;
     fc.assert(fc.property(fc.array(draft, { minLength: 2, maxLength: 6 }), agrees), { seed: 72, numRuns });
     expect(Math.min(verdicts.true, verdicts.false)).toBeGreaterThan(numRuns / 5);
   });

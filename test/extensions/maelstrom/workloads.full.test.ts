@@ -1,10 +1,11 @@
-/** The correct programs with more seeds, in `test:all`. `MAELSTROM_SEEDS=100` tries that many. */
+/** The correct programs with more seeds, in `test:all`. */
 import { afterAll, expect, test } from 'vitest';
 import { stopProcesses } from '../../../extensions/hosted/processes.ts';
+import { CASE_FACTOR } from '../../support/long.ts';
 import { loadProgram, runTest } from './harness.ts';
 import { CORRECT_PROGRAMS } from './programs.ts';
 
-const SEEDS = Number(process.env.MAELSTROM_SEEDS ?? 5);
+const SEEDS = Math.ceil(5 * CASE_FACTOR);
 
 afterAll(stopProcesses);
 

@@ -1,4 +1,4 @@
-/** Real processes on loopback. PEERSCOPE_KILLS sets how often the news database is killed. */
+/** Real processes on loopback. */
 import { createHash } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
@@ -11,6 +11,7 @@ import { systems } from '../../../../protocols/registry.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { eventually } from '../../../support/eventually.ts';
+import { CASE_FACTOR } from '../../../support/long.ts';
 import { sim } from '../../support/shell.ts';
 import { isRunning, listChildren, readSection, startNetwork } from './running-network.ts';
 
@@ -119,7 +120,7 @@ test.each(ORIGINALS)(
 );
 
 test('no confirmed article is lost when the news database is killed again and again', async () => {
-  const kills = Number(process.env.PEERSCOPE_KILLS ?? 4);
+  const kills = Math.ceil(4 * CASE_FACTOR);
   writeFiles(folder, {
     'news.yaml': `
       system: news
@@ -159,7 +160,7 @@ test('no confirmed article is lost when the news database is killed again and ag
   const { code, report } = await network.end('SIGINT');
   expect(report.faults).toHaveLength(kills);
   expect({ code, result: report.result }).toEqual({ code: 0, result: 'passed' });
-  if (process.env.PEERSCOPE_KILLS) console.log(`${kills} kills, ${confirmed.length} confirmed articles, none lost`);
+  console.log(`${kills} kills, ${confirmed.length} confirmed articles, none lost`);
 }, 900_000);
 
 test.each(['', '--no-multicast'])('a node shares a real folder, and bad input changes nothing %s', async (flag) => {

@@ -1,4 +1,4 @@
-/** The recording of a live network survives its command. PEERSCOPE_KILLS sets how often that is killed. */
+/** The recording of a live network survives its command. `PEERSCOPE_CASES=10` also measures how much a kill loses. */
 import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,6 +9,7 @@ import { readRecording } from '../../../../sim/recording/read.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { eventually } from '../../../support/eventually.ts';
+import { CASE_FACTOR } from '../../../support/long.ts';
 import { sim } from '../../support/shell.ts';
 import { isRunning, listChildren, startNetwork } from './running-network.ts';
 
@@ -18,8 +19,8 @@ const listRecordings = () => readdirSync(folder).filter((name) => name.startsWit
 const findFile = () => join(folder, listRecordings()[0]);
 const COMMAND = './peerscope live s.yaml --keep --no-multicast --record r.recording';
 const SIGNALS = ['SIGHUP', 'SIGTERM', 'SIGKILL'] as const;
-const IS_MEASUREMENT = process.env.PEERSCOPE_KILLS !== undefined;
-const KILLS = Array.from({ length: Number(process.env.PEERSCOPE_KILLS ?? 3) }, (_, i) => SIGNALS[i % 3]);
+const IS_MEASUREMENT = CASE_FACTOR > 1;
+const KILLS = Array.from({ length: Math.ceil(3 * CASE_FACTOR) }, (_, i) => SIGNALS[i % 3]);
 
 writeFiles(folder, { 's.yaml': '{ system: chord, duration: 2s, participants: { a: {}, b: {} } }' });
 

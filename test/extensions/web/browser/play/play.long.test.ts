@@ -1,4 +1,4 @@
-/** Play in a real browser: controls, challenges and hands on the picture. `PLAY_PICTURES=folder` keeps screenshots. */
+/** Play in a real browser: controls, challenges and hands on the picture. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -38,13 +38,6 @@ const notice = (page: Page, text: RegExp) => page.locator('.notice', { hasText: 
 
 async function settled(page: Page): Promise<void> {
   await page.locator('.page[aria-busy=false] .play[aria-busy=false]').waitFor();
-}
-
-async function keep(page: Page, name: string): Promise<void> {
-  const folder = process.env.PLAY_PICTURES;
-  if (folder === undefined) return;
-  await settled(page);
-  await page.screenshot({ path: join(folder, `${name}.png`) });
 }
 
 async function middleOf(page: Page, selector: string) {
@@ -107,13 +100,11 @@ describe.skipIf(executablePath === undefined)('play', () => {
       const simulation = new Simulation(loaded(text, positions[positions.length - 1].edits).plan);
       simulation.runUntil(90_000_000);
       await soon(async () => expect(await fingerprintOf(page)).toBe(simulation.fingerprint));
-      await keep(page, `${system}-1-control`);
 
       await page.getByLabel('Challenge').selectOption(title);
       await page.getByText('Not solved yet.').waitFor();
       await slider(page, lever).press(key);
       await page.getByText('Solved.', { exact: true }).waitFor();
-      await keep(page, `${system}-2-challenge`);
       await page.reload();
       await page.getByText('Solved.', { exact: true }).waitFor();
     },
@@ -161,17 +152,14 @@ describe.skipIf(executablePath === undefined)('play', () => {
     const line = await pointOn(page, '.stroke.known', 0.5);
     await page.mouse.click(line.x, line.y);
     await notice(page, /^Started branch 1: partition n/);
-    await keep(page, 'hands-1-cut');
 
     await drag();
-    await keep(page, 'hands-2-drag');
     await page.mouse.up();
     await notice(page, /crash n1\./);
 
     const place = await pointOn(page, '.band', 0.5);
     // It is place 768, give or take a pixel.
     await page.mouse.click(place.x, place.y);
-    await keep(page, 'hands-3-ring');
     await page.getByRole('button', { name: /^Look up key 76[789] from n0$/ }).click();
     await page.getByRole('heading', { name: /^n0 looks up key 76[789]/ }).waitFor();
     await page.mouse.click(place.x, place.y);
@@ -197,7 +185,6 @@ describe.skipIf(executablePath === undefined)('play', () => {
     await settled(page);
     await slider(page, 'Superpeers').tap({ position: { x: 10, y: 20 } });
     await page.getByText('Superpeers: 4 → 2').waitFor();
-    await keep(page, 'phone-1-control');
     await page.reload();
     await settled(page);
     expect(await slider(page, 'Superpeers').getAttribute('aria-valuetext')).toBe('2');
@@ -209,7 +196,6 @@ describe.skipIf(executablePath === undefined)('play', () => {
       const touchPoints = [{ x: from.x + right, y: from.y }];
       await fingers.send('Input.dispatchTouchEvent', { type: right === 0 ? 'touchStart' : 'touchMove', touchPoints });
     }
-    await keep(page, 'phone-2-drag');
     await fingers.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
     await notice(page, /crash superpeer-2/);
     expect(phone.problems).toEqual([]);

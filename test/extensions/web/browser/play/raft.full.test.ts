@@ -1,5 +1,4 @@
-/** Raft is played in a real browser, with a mouse and by touch. `PLAY_PICTURES=folder` keeps screenshots. */
-import { join } from 'node:path';
+/** Raft is played in a real browser, with a mouse and by touch. */
 import type { Locator, Page } from 'playwright-core';
 import { describe, expect, it } from 'vitest';
 import { executablePath } from '../../../../../scripts/browser.ts';
@@ -54,10 +53,6 @@ describe.skipIf(executablePath === undefined)('Raft to play with', () => {
   it.each(screens)('at %i×%i', async (width, height, hasTouch) => {
     const page = await open('famous/raft.html', { viewport: { width, height }, hasTouch, isMobile: hasTouch });
     const { press, notice, choose, goTo, sentence, logs } = player(page, hasTouch);
-    const keep = async (name: string) => {
-      const folder = process.env.PLAY_PICTURES;
-      if (folder !== undefined) await page.screenshot({ path: join(folder, `raft-${width}-${name}.png`) });
-    };
 
     // It runs by itself, and the picture and all buttons are on the first screen.
     await press('Pause');
@@ -71,7 +66,6 @@ describe.skipIf(executablePath === undefined)('Raft to play with', () => {
       const isCovered = right > timeline.left + 1 && bottom > timeline.top + 1;
       return right > innerWidth || bottom > innerHeight + 1 || isCovered;
     }).map((part) => part.id || part.textContent)`);
-    await keep('0-start');
     expect(hidden).toEqual([]);
 
     await press('Write');
@@ -90,7 +84,6 @@ describe.skipIf(executablePath === undefined)('Raft to play with', () => {
     await notice('write at S4');
     await goTo('0:18.0');
     expect(await logs()).toEqual(['1 1?', '1 1?', '1 2', '1 2', '1 2']);
-    await keep('1-partition');
 
     // A control repeats all this in its run, and the notice leaves the logs visible.
     await page.getByLabel('Bug').fill('1');
@@ -99,7 +92,6 @@ describe.skipIf(executablePath === undefined)('Raft to play with', () => {
     expect(await logs()).toEqual(['1 1?', '1 1?', '1 2', '1 2', '1 2']);
     const [toast, stage] = [await page.locator('.notice').boundingBox(), await page.locator('#picture').boundingBox()];
     if (!hasTouch) expect(toast.y).toBeGreaterThanOrEqual(stage.y + stage.height);
-    await keep('1-repeated');
     await press('Heal');
     await choose('S3', 'Crash S3');
     await choose('S3', 'Restart S3');
@@ -119,7 +111,6 @@ describe.skipIf(executablePath === undefined)('Raft to play with', () => {
     await soon(async () => expect(await eventOf(page)).toBe(event - 1));
     expect(await sentence()).toMatch(/S3 restarted\. Repaired after [\d.]+s: S4 leads term 2\.$/);
     await page.locator('.peer[data-address="2"]').click();
-    await keep('2-menu');
     const [menu, picture] = [await page.locator('.offer').boundingBox(), await page.locator('#picture').boundingBox()];
     expect(menu.y + menu.height).toBeLessThanOrEqual(picture.y + picture.height);
   });

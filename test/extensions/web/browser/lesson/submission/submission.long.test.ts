@@ -31,11 +31,6 @@ const click = (page: Page, name: string) => page.getByRole('button', { name, exa
 const kept = (page: Page) => page.evaluate(`localStorage.getItem('peerscope.lessons')`);
 const marks = (name: string) => sim(['replay', name], { systems, env: { INIT_CWD: folder } });
 
-async function keep(page: Page, name: string): Promise<void> {
-  const pictures = process.env.HAND_IN_PICTURES;
-  if (pictures !== undefined) await page.screenshot({ path: join(pictures, `${name}.png`) });
-}
-
 /** @param answers the choices at each stop. @param values those of the tries at the exercise. */
 async function takeLesson(page: Page, answers: readonly (readonly string[])[], values: readonly string[]) {
   for (const [stop, choices] of answers.entries()) {
@@ -105,15 +100,12 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
       ['2s', '1s'],
     );
     await fillIn(ana, 'Ana', 'A check each second is enough, but it costs more messages.');
-    await keep(ana, 'form');
     const ofAna = await save(ana, 'Save as an HTML file', 'homework');
 
     const { page: ben } = await reader(LESSON);
     await takeLesson(ben, [['Both', 'bird.jpg'], ['40', 'Nothing'], ['10 tells it']], ['10s']);
     await ben.setViewportSize({ width: 390, height: 844 });
-    await keep(ben, 'lesson-phone');
     await fillIn(ben, 'Ben');
-    await keep(ben, 'form-phone');
     await click(ben, 'Copy link');
     await click(ben, 'Copy anyway');
     const link = await ben.getByLabel('The link').inputValue();
@@ -136,11 +128,9 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
     await ana.getByRole('heading', { name: 'Submission of Ben' }).waitFor();
     const shown = await ana.locator('dialog [data-mark]').allTextContents();
     expect(shown).toEqual(['second try', 'wrong answer', 'wrong answer', 'not answered', 'not answered']);
-    await keep(ana, 'sheet');
     await click(ana, 'View the submission');
     await ana.locator('[aria-busy=false] .guesses button', { hasText: RIGHT[2] }).click();
     await ana.locator('.feedback[data-kind=right]').waitFor();
-    await keep(ana, 'work');
     expect(await asksToStay(ana)).toBe(true);
     expect(await kept(ana)).toBe(before);
 
@@ -152,7 +142,6 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
     expect(await kept(ben)).toBe(ofBen);
     await open(tabs[1], ofAna);
     await ben.getByText('A check each second is enough').waitFor();
-    await keep(ben, 'sheet-phone');
   }, 300_000);
 
   it('the next student at the same browser gets neither the name nor the notes', async () => {
@@ -219,7 +208,6 @@ describe.skipIf(executablePath === undefined)('handing in', () => {
       await page.getByRole('button', { name: /^crash / }).click();
       await page.getByText('Back to the run without your change').waitFor();
       await fillIn(page, 'Eva');
-      await keep(page, 'form-run');
       await save(page, 'Save as a recording', 'changes');
       const { code, out } = await marks('changes');
       expect(out).toMatch(/Eva +changed +ok\n.*changed: crash \S+ at 20s/s);
