@@ -115,8 +115,13 @@ export const onStabilizeResponse: ResponseHandlers['stabilize'] = (state, { head
 };
 
 export function notifySuccessor(state: PeerState, ctx: ChordContext): PeerState {
-  const { me, successors } = state;
-  if (isOther(me, successors[0])) ctx.send(successors[0].address, { kind: 'notify', peer: me });
+  return sendNotify(state, state.successors[0], ctx);
+}
+
+/** A leaver offers itself to nobody: a successor that has closed the gap behind it would take it back. */
+export function sendNotify(state: PeerState, to: Peer | undefined, ctx: ChordContext): PeerState {
+  const { me, phase } = state;
+  if (phase !== 'leaving' && isOther(me, to)) ctx.send(to.address, { kind: 'notify', peer: me });
   return state;
 }
 
