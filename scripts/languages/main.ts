@@ -1,4 +1,4 @@
-/** `npm run languages`: lists what each catalogue lacks, and what it has in vain. `docs/how-to/translate.md` explains it. */
+/** `npm run languages`: lists what each catalogue lacks, and what it has in vain. `docs/how-to/change-peerscope.md` explains it. */
 import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';

@@ -31,6 +31,7 @@ export function loadPythonProgram(path: string, args: readonly string[] = [], li
   const others = files
     .filter((other) => other !== file)
     .map((other) => `${basename(other)} ${other.endsWith('.py') ? hashSource(other) : hashFile(other)}`);
+  // Tells a recording whether the program has changed. It lacks files read after the first input.
   const identity = hash(JSON.stringify([python.version, args, isUnbuffered, hashSource(file), others.sort()]));
   const program = `${identity} ${file}`;
   const sources = files.filter((each) => each === file || each.endsWith('.py'));

@@ -48,7 +48,7 @@ export async function ownSite(named: string, shell: Shell): Promise<OwnSite> {
   const contents = buildContents([...runs].filter(([name]) => !reached.has(name)));
   const lists = `<div class="own-lists"></div>${jsonScriptTag(contents, 'own-contents')}`;
   // The language menu links to this page.
-  const manual = docPages(PROJECT).filter((page) => page.name === 'docs/how-to/translate');
+  const manual = docPages(PROJECT).filter((page) => page.name === 'docs/how-to/change-peerscope');
   return {
     errors: context.errors,
     files: new Map([

@@ -1,6 +1,6 @@
 /**
  * The format of a translation file, such as `es.json`. The English text is the key of each entry.
- * `docs/how-to/translate.md` explains it.
+ * `docs/how-to/change-peerscope.md` explains it.
  */
 
 /** A text, or one text for each plural form of the language. An empty text is not translated yet. */

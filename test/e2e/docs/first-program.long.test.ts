@@ -9,7 +9,7 @@ import { ROOT } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 
 const EXAMPLES = join(ROOT, 'docs/examples/maelstrom');
-const page = readFileSync(join(ROOT, 'docs/tutorials/first-program.md'), 'utf8');
+const page = readFileSync(join(ROOT, 'docs/how-to/test-programs.md'), 'utf8');
 const out = temporaryFolder();
 afterAll(stopProcesses);
 

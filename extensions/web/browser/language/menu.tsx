@@ -48,7 +48,11 @@ export function TranslationNote() {
       {t('An AI model made the translations, so they may have errors. To correct one, edit {file} in Peerscope.', {
         file,
       })}{' '}
-      {site !== undefined && <a href={`${site}docs/how-to/translate.html`}>{t('How to correct a translation')}</a>}
+      {site !== undefined && (
+        <a href={`${site}docs/how-to/change-peerscope.html#correct-a-translation`}>
+          {t('How to correct a translation')}
+        </a>
+      )}
     </p>
   );
 }

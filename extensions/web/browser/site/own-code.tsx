@@ -7,13 +7,13 @@ const listWays = () =>
   [
     [
       'program',
-      'docs/tutorials/first-program.html',
+      'docs/how-to/test-programs.html',
       t('Test a program'),
       t('Python, Go or JavaScript, with the workloads and checkers of Maelstrom.'),
     ],
     [
       'library',
-      'docs/tutorials/first-library.html',
+      'docs/how-to/test-ordinary-code.html',
       t('Test a library'),
       t('Fuzz ordinary async code with crashes and message loss, from your test runner.'),
     ],

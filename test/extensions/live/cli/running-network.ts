@@ -19,9 +19,9 @@ export function readSection(heading: string) {
   return { command: block('sh').replace(' --port 7100', ''), script: block('bash') };
 }
 
-/** The tutorial's scenario and command, and all its scripts as one. */
+/** The scenario and the command of the page's first example, and all its scripts as one. */
 export function readTutorial() {
-  const page = readFileSync(join(root, 'docs/tutorials/first-live-network.md'), 'utf8');
+  const page = PAGE.slice(0, PAGE.indexOf('## Play a scenario'));
   const blocks = (language: string) =>
     [...page.matchAll(new RegExp(`^\`\`\`${language}\n([\\s\\S]*?)\n\`\`\``, 'gm'))].map(([, text]) => text);
   return {

@@ -118,7 +118,7 @@ test("a user's folder is built, with its lessons in their order, and its mistake
   `);
   expect(textOf('lessons/a.html')).toContain('<title>Extra');
   expect(readdirSync(join(folder, 'used/docs'))).toEqual(['how-to']);
-  expect(textOf('docs/how-to/translate.html')).toContain('<div id="tools"></div>');
+  expect(textOf('docs/how-to/change-peerscope.html')).toContain('<div id="tools"></div>');
 });
 
 test("a user's folder is served until a signal", async () => {

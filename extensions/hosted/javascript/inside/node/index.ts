@@ -1,4 +1,15 @@
-/** The built-in modules of a realm. Each is made on first use; one that is not listed only refuses. */
+/**
+ * The built-in modules of a realm. Each is made on first use; one that is not listed only refuses.
+ *
+ * Small differences from Node, besides those in `docs/reference/hosted-code.md`:
+ * - Promises of built-in functions, such as `events.once`, may settle a few jobs earlier or later.
+ * - `buffer` has no pool, and `allocUnsafe` returns zeros. Of typed arrays, streams accept only
+ *   `Uint8Array`. `readline` never treats its input as a terminal.
+ * - Hashes and ciphers are no instances of `crypto.Hash` and the like, and become streams on demand.
+ * - There is no event `warning`, and `performance.mark` and `performance.measure` do nothing.
+ * - `util.inspect` shows promises, events and signals in another form, and ignores `inspect.styles`.
+ * - `structuredClone` does not reject a `WeakRef`, or Node's own objects such as a `URL`.
+ */
 
 import { performance } from '../clock.ts';
 import { borrow, borrowAll, borrowClass } from '../clone.ts';

@@ -82,7 +82,7 @@ describe.skipIf(executablePath === undefined)('the language', () => {
     await choose(page, 'Español');
     expect(page.url()).toContain('edit.html?lang=es');
     await page.frameLocator('iframe').getByText('Abrir en Peerscope').waitFor();
-    expect(await at('docs/how-to/translate.html')).toBe('en');
+    expect(await at('docs/how-to/change-peerscope.html')).toBe('en');
     await page.getByText('El manual está en inglés.').waitFor();
     expect(problems).toEqual([]);
   });
