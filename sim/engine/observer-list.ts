@@ -2,6 +2,7 @@ import type { Effect } from '../contract/effect.ts';
 import type { Input } from '../contract/input.ts';
 import type { Address, ProtocolTypes } from '../contract/protocol-types.ts';
 import type { OperationRecord } from '../contract/world.ts';
+import type { PendingRequest } from './network/request.ts';
 import type { ActionTaken, Disturbance, Drop, Observer, ProcessChange, Stall, UnservedCall } from './observer.ts';
 import type { SnapshotOf } from './part.ts';
 import type { ScheduledEvent } from './scheduled-event.ts';
@@ -13,12 +14,13 @@ export class ObserverList<P extends ProtocolTypes> implements Omit<Required<Obse
   private readonly byName = new Map<string, Observer<P>>();
   private readonly alarmsUs = new Map<Observer<P>, number>();
   private readonly all: Observer<P>[] = [];
-  // These hooks run for each event, so each has a list of the few observers that need it.
+  // These hooks run for each event or operation, so each has a list of the few observers that need it.
   private readonly withBeforeEvent: Observer<P>[] = [];
   private readonly withOnInput: Observer<P>[] = [];
   private readonly withAfterStep: Observer<P>[] = [];
   private readonly withBeforeEffect: Observer<P>[] = [];
   private readonly withAfterEvent: Observer<P>[] = [];
+  private readonly withOnOperation: Observer<P>[] = [];
 
   attach(name: string, observer: Observer<P>): void {
     if (!observer.isNeeded) return;
@@ -29,6 +31,7 @@ export class ObserverList<P extends ProtocolTypes> implements Omit<Required<Obse
     if (observer.afterStep) this.withAfterStep.push(observer);
     if (observer.beforeEffect) this.withBeforeEffect.push(observer);
     if (observer.afterEvent) this.withAfterEvent.push(observer);
+    if (observer.onOperation) this.withOnOperation.push(observer);
   }
 
   setAlarm(observer: Observer<P>, timeUs: number): void {
@@ -80,7 +83,7 @@ export class ObserverList<P extends ProtocolTypes> implements Omit<Required<Obse
   }
 
   onOperation(record: OperationRecord<P>): void {
-    for (const observer of this.all) observer.onOperation?.(record);
+    for (const observer of this.withOnOperation) observer.onOperation?.(record);
   }
 
   onUnserved(request: UnservedCall): void {
@@ -89,6 +92,10 @@ export class ObserverList<P extends ProtocolTypes> implements Omit<Required<Obse
 
   onDrop(drop: Drop): void {
     for (const observer of this.all) observer.onDrop?.(drop);
+  }
+
+  onTimeout(request: PendingRequest, sentUs: number): void {
+    for (const observer of this.all) observer.onTimeout?.(request, sentUs);
   }
 
   onStall(transfer: Stall): void {
