@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { Help } from '../../../tui/components/help.tsx';
+import { KEY_NAMES, keyText } from '../../../tui/keys/bindings.ts';
+import { toAscii } from '../../../tui/screen/ascii.ts';
+import { openBusyToy } from '../../support/ui/toy.ts';
+import { renderPart, unstyled } from '../render-part.ts';
+
+const run = openBusyToy();
+const props = { ui: run.dashboard.getSnapshot().ui, view: run.view(), size: { columns: 120, rows: 190 }, scroll: 0 };
+const help = unstyled(renderPart(Help, props, 120));
+const section = (title: string) => help.slice(help.indexOf(title)).split(/\n│ +│\n/)[0];
+
+test('the help has every key that a script can press', () => {
+  const words = new Set(help.split(/\s+/).flatMap((word) => [word, word.replace(/[,.]$/, '')]));
+  expect([...KEY_NAMES].filter((key) => key !== 'backspace' && !words.has(keyText(key)))).toEqual([]);
+});
+
+test('the help has every symbol that --ascii replaces, other than lines, bars, arrows and punctuation', () => {
+  const needsNoWords = /[─-▐▲△▼▽◁←-↓–’›≤≥⌫]/;
+  const characters = Array.from({ length: 0x2800 }, (_, code) => String.fromCodePoint(code));
+  const symbols = characters.filter((each) => toAscii(each) !== each && !needsNoWords.test(each));
+  expect(symbols).toContain('⊘');
+  expect(symbols.filter((symbol) => !help.includes(symbol))).toEqual([]);
+});
+
+test.each([
+  ['on the timeline', /▒ ✓ .*repair/],
+  ['on a ring', /◇9 .*owns/],
+  ['in boxes and indexes', /\+ .*new entry/],
+  ['in boxes and indexes', /✓ .*has moved/],
+])('a symbol with several meanings has that %s: %s', (place, meaning) => {
+  expect(section(`Symbols ${place}`)).toMatch(meaning);
+});
