@@ -26,7 +26,7 @@ export async function menu(color: boolean, shell: Shell): Promise<MenuChoice | n
     return row !== null && 'kind' in row.opens ? row.opens : null;
   }
   const palette = paletteFor(shell.out, color, shell.env);
-  for (let page = first; ; ) {
+  for (let page = first; ;) {
     printPage(page, palette, shell);
     const chosen = await askForItem(page, page === first ? 'quit' : 'go back', shell);
     if (chosen === 'quit' || (chosen === null && page === first)) return null;

@@ -39,7 +39,7 @@ export class StepLogReader {
   /** The complete lines since the last call. */
   read(): readonly StepLine[] {
     let text = this.rest;
-    for (let bytes = this.buffer.length; bytes === this.buffer.length; ) {
+    for (let bytes = this.buffer.length; bytes === this.buffer.length;) {
       bytes = readSync(this.file, this.buffer);
       text += this.decoder.write(this.buffer.subarray(0, bytes));
     }

@@ -37,7 +37,7 @@ export function drawPartitions(
 ): RawMap[] {
   const drawUs = (maxUs: number) => (1 + random.int(Math.ceil(maxUs / MILLISECOND))) * MILLISECOND;
   const faults: RawMap[] = [];
-  for (let atUs = drawUs(Math.min(intervalUs, untilUs / 2)); atUs < untilUs && nodes.length > 1; ) {
+  for (let atUs = drawUs(Math.min(intervalUs, untilUs / 2)); atUs < untilUs && nodes.length > 1;) {
     const forUs = Math.min(drawUs(2 * intervalUs), untilUs - atUs);
     for (const sides of random.pick(SHAPES)(random.shuffle(nodes))) {
       const between = sides.map((side) => nodes.filter((node) => side.includes(node)));

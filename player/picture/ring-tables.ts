@@ -168,7 +168,7 @@ function findLargestRing(problem: Problem): Plan | null {
   const largest = Math.min(problem.width, problem.height) / 2 - 6.5;
   for (const rule of LEADER_RULES) {
     let best: Plan | null = null;
-    for (let [low, high] = [0, Math.floor(largest - MIN_RADIUS)]; low <= high; ) {
+    for (let [low, high] = [0, Math.floor(largest - MIN_RADIUS)]; low <= high;) {
       const shrink: number = best === null ? high : (low + high) >> 1;
       const middles = assignSlots(problem, largest - shrink, rule);
       if (middles === null) low = shrink + 1;

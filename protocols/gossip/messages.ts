@@ -26,8 +26,7 @@ export type GossipDatagram =
   | { readonly kind: 'share'; readonly sum: number; readonly weight: number };
 
 export type QuorumRequest =
-  | { readonly kind: 'read'; readonly origin: Address }
-  | { readonly kind: 'write'; readonly carried: AgedMetadata };
+  { readonly kind: 'read'; readonly origin: Address } | { readonly kind: 'write'; readonly carried: AgedMetadata };
 
 export type QuorumReply =
   /** Null: the peer has no metadata of that origin. */

@@ -1,5 +1,5 @@
 /** Writes the compiler's types as text for the manual, and collects the named ones that it meets. */
-import { type Checker, SymbolFlags, type Type, TypeFlags, type Symbol as TypeSymbol } from 'typescript/unstable/sync';
+import { type Checker, SymbolFlags, type Type, TypeFlags, type Symbol as TypeSymbol } from 'typescript/sync';
 
 /** A larger union is a message or a statement, which only gets its name. */
 const MAX_KINDS = 3;

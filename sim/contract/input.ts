@@ -69,10 +69,4 @@ export interface LeaveInput {
  * operation, but never the input itself.
  */
 export type Input<P extends ProtocolTypes> =
-  | DatagramInput<P>
-  | RequestInput<P>
-  | ReplyInput<P>
-  | FailureInput<P>
-  | TimerInput<P>
-  | OperationInput<P>
-  | LeaveInput;
+  DatagramInput<P> | RequestInput<P> | ReplyInput<P> | FailureInput<P> | TimerInput<P> | OperationInput<P> | LeaveInput;

@@ -6,8 +6,7 @@ import { createLocator, parseYaml } from '../scenario/syntax/document.ts';
 import { isProseKey } from '../scenario/syntax/prose.ts';
 
 export type ParsedContent =
-  | { readonly content: unknown }
-  | { readonly what: string; readonly location: SourceLocation };
+  { readonly content: unknown } | { readonly what: string; readonly location: SourceLocation };
 
 export function parseContent(text: string): ParsedContent {
   const document = parseYaml(text);

@@ -2,7 +2,7 @@
  * The oracle of a refactoring: in random scenarios, each step has the same effects as in the commit
  * that `PEERSCOPE_AGAINST` names, or else in `HEAD`.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { loadRevision, type Revision } from '../../cli/diff/revision.ts';
 import { describeStepDifference } from '../../cli/diff/version-difference.ts';
@@ -21,7 +21,7 @@ describe(`the effects of each step equal those of ${against}`, () => {
     earlier = await loadRevision(against);
   });
 
-  test.each([...systems.keys()])('%s', { timeout: 300_000 * Math.max(1, CASE_FACTOR) }, (name) => {
+  test.each([...systems.keys()])('%s', { timeout: 300_000 * Math.max(1, CASE_FACTOR) }, async (name) => {
     const property = fc.property(randomScenarios(name, earlier), (text) => {
       const [before, now] = [earlier, { systems, loadScenario, Simulation }].map((code) => {
         const { plan } = code.loadScenario(text, { file: 'random.json', systems: code.systems });
@@ -31,6 +31,6 @@ describe(`the effects of each step equal those of ${against}`, () => {
       lockstep.play();
       expect(describeStepDifference(lockstep), `Save this as a file for "diff --against":\n${text}\n`).toBeNull();
     });
-    fc.assert(property, { numRuns: Math.ceil(30 * CASE_FACTOR) });
+    await fc.assert(property, { numRuns: Math.ceil(30 * CASE_FACTOR) });
   });
 });

@@ -1,5 +1,5 @@
 /** Random scenarios of the five systems: cells of the fault matrix, with any variant, traits and modes. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { z } from 'zod';
 import type { Revision } from '../../cli/diff/revision.ts';
 import { writeScenario } from '../protocols/fault-matrix/cell.ts';

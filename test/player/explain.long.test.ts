@@ -1,5 +1,5 @@
 /** `why` explains what failed, and does not deny its cause. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { explain } from '../../lib/explore/explore.ts';
 import { chord, news, superpeer } from '../../lib/systems.ts';
@@ -56,7 +56,7 @@ test('"no fault is necessary" only if the scenario also fails without its faults
     .map(([seconds, kind, who]) => ({ at: `${seconds}s`, [kind]: who }));
   const fails = (scenario: object) => simulate(superpeer, scenario).finish().report.result === 'failed';
   await fc.assert(
-    fc.asyncProperty(fc.array(fault, { minLength: 1, maxLength: 2 }), fc.nat(), async (faults, seed) => {
+    fc.property(fc.array(fault, { minLength: 1, maxLength: 2 }), fc.nat(), async (faults, seed) => {
       fc.pre(fails({ ...STAR, seed, faults }) && !fails({ ...STAR, seed }));
       const { conditions } = await explain(superpeer, { ...STAR, seed, faults });
       expect(conditions.join(' ')).not.toContain('No fault');

@@ -1,6 +1,6 @@
 /** A user who does one thing after another, often without waiting for a frame. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import type { SessionAction } from '../../player/action.ts';
 import type { SessionState } from '../../player/state.ts';
@@ -112,19 +112,19 @@ describe.each([
     return { session: opened.session, screens };
   }
 
-  it('the UI shows the state of a run that goes straight to its position', () => {
+  it('the UI shows the state of a run that goes straight to its position', async () => {
     const showsTheRun = ({ session, state }: Opened) => {
       expect(state().view.fingerprint).toBe(straightFingerprint(session.player));
       if (!mayDiffer) expect(state().differs).toBe(false);
     };
-    fc.assert(
+    await fc.assert(
       fc.property(anySteps(), (steps) => void walk(steps, showsTheRun)),
       { numRuns: runs(numRuns) },
     );
   });
 
-  it('the session ends on the timeline of the screen, and completes its recording', () => {
-    fc.assert(
+  it('the session ends on the timeline of the screen, and completes its recording', async () => {
+    await fc.assert(
       fc.property(anySteps(), (steps) => {
         const { session } = walk(steps);
         const { timeline } = session.player;
@@ -139,8 +139,8 @@ describe.each([
     );
   });
 
-  it('the same actions give the same screens', () => {
-    fc.assert(
+  it('the same actions give the same screens', async () => {
+    await fc.assert(
       fc.property(anySteps(), (steps) => void expect(walk(steps).screens).toEqual(walk(steps).screens)),
       { numRuns: runs(Math.ceil(numRuns / 3)) },
     );

@@ -1,5 +1,5 @@
 /** A file may have any name, in all four systems that have files. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
 import { badVerdicts } from '../support/protocols/sound-runs.ts';
@@ -44,26 +44,29 @@ const SYSTEMS = {
   },
 };
 
-test.each(Object.entries(SYSTEMS))('%s finds a file by any name', (system, { participants, config, ...steps }) => {
-  const act = (at: string, node: string, [kind, key]: string[], name: string) => ({
-    at,
-    [kind]: { node, [key]: name },
-  });
-  const findsBoth = ([first, second]: string[]) => {
-    const scenario = {
-      ...{ system, config: config?.(second), duration: '30s' },
-      participants: { a: { files: [first] }, ...participants },
-      script: [
-        act('10s', 'a', steps.add, second),
-        act('20s', 'b', steps.get, first),
-        act('25s', 'b', steps.get, second),
-      ],
+test.each(Object.entries(SYSTEMS))(
+  '%s finds a file by any name',
+  async (system, { participants, config, ...steps }) => {
+    const act = (at: string, node: string, [kind, key]: string[], name: string) => ({
+      at,
+      [kind]: { node, [key]: name },
+    });
+    const findsBoth = ([first, second]: string[]) => {
+      const scenario = {
+        ...{ system, config: config?.(second), duration: '30s' },
+        participants: { a: { files: [first] }, ...participants },
+        script: [
+          act('10s', 'a', steps.add, second),
+          act('20s', 'b', steps.get, first),
+          act('25s', 'b', steps.get, second),
+        ],
+      };
+      const simulation = new Simulation(planFrom(JSON.stringify(scenario)));
+      simulation.run();
+      const [, ...gets] = simulation.history;
+      expect(badVerdicts(simulation)).toEqual([]);
+      expect([first, second].map((name, index) => steps.isFound(gets[index].outcome, name))).toEqual([true, true]);
     };
-    const simulation = new Simulation(planFrom(JSON.stringify(scenario)));
-    simulation.run();
-    const [, ...gets] = simulation.history;
-    expect(badVerdicts(simulation)).toEqual([]);
-    expect([first, second].map((name, index) => steps.isFound(gets[index].outcome, name))).toEqual([true, true]);
-  };
-  fc.assert(fc.property(fc.uniqueArray(fileName, { minLength: 2, maxLength: 2 }), findsBoth), { numRuns: 40 });
-});
+    await fc.assert(fc.property(fc.uniqueArray(fileName, { minLength: 2, maxLength: 2 }), findsBoth), { numRuns: 40 });
+  },
+);

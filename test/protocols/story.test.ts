@@ -85,7 +85,7 @@ function findFalseReasons(lines: readonly ReactionLine[], run: Simulation): read
 function findLosses(run: Simulation): ReadonlySet<string> {
   const lost = new Set<string>();
   run.runUntil(5 * SECOND);
-  for (let facts = listFacts(run); run.nowUs < END_US; ) {
+  for (let facts = listFacts(run); run.nowUs < END_US;) {
     run.runUntil(run.nowUs + SECOND);
     const now = listFacts(run);
     for (const [at, topic, value] of [...facts].filter((fact) => !now.has(fact)).map((fact) => fact.split(/:\S+ | /))) {

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { indices } from '../../sim/base/collections.ts';
 import { isFull, sample } from './long.ts';
 
-test('each row and each column of a cross product occurs in its sample', () => {
+test('each row and each column of a cross product occurs in its sample', async () => {
   const side = fc.integer({ min: 1, max: 12 }).map(indices);
-  fc.assert(
+  await fc.assert(
     fc.property(side, side, (rows, columns) => {
       const cells = columns.map((column) => sample(rows, column, columns));
       expect(new Set(cells.flat())).toEqual(new Set(rows));

@@ -1,6 +1,6 @@
 // Property tests in one call. `@fast-check/vitest` offers the same, but its import takes seconds and
 // 300 MB in each worker: it builds every order of `skip`, `only`, `todo` and the other modifiers.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { test as plainTest } from 'vitest';
 
 type DefineTest = typeof plainTest.skip;
@@ -11,7 +11,8 @@ const createProp =
   (inputs: Inputs, parameters?: fc.Parameters<unknown[]>) =>
   (name: string, check: (...values: never[]) => unknown, timeoutMs?: number) => {
     const list = Array.isArray(inputs) ? inputs : [fc.record(inputs)];
-    const property = fc.asyncProperty(...list, async (...values) => check(...values));
+    // The last argument is fast-check's own, and would replace the default of a parameter.
+    const property = fc.property(...list, async (...values) => check(...values.slice(0, -1)));
     define(name, () => fc.assert(property, parameters), timeoutMs);
   };
 
@@ -22,6 +23,14 @@ const addProp = (define: DefineTest) =>
       return key === 'skip' || key === 'only' ? addProp(target[key]) : Reflect.get(target, key);
     },
   });
+
+/** Like `fc.assert`, but a failure is a result: it returns the details of the run. */
+export async function checkProperty<Ts>(property: fc.Property<Ts>, parameters: fc.Parameters<Ts>) {
+  const { promise, resolve } = Promise.withResolvers<fc.RunDetails<Ts>>();
+  const plugins = [() => ({ onAllRunsComplete: resolve })];
+  await fc.assert(property, { ...parameters, noDefaultPlugins: true, plugins });
+  return promise;
+}
 
 /** Vitest's `test`, with `test.prop(inputs, parameters)(name, check)`. */
 export const test = addProp(plainTest);

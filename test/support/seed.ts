@@ -1,7 +1,7 @@
 // Random cases are the same in each run of the tests, so that a failure is the change's own.
 // `PEERSCOPE_SEED=random` and `npm run test:random` draw new cases; a failure names its seed.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isRandom } from './long.ts';
 
 const seed = process.env.PEERSCOPE_SEED ?? (isRandom ? 'random' : '1');

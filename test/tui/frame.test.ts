@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Plan } from '../../sim/index.ts';
 import { renderFrame } from '../../tui/frame.tsx';
@@ -76,8 +76,8 @@ describe('no frame is wider than the screen', () => {
   it.each([
     ['of the relay', () => livelyPlan()],
     ['of nodes with wide names', () => wideNames(quietPlan())],
-  ])('%s', (_name, plan) => {
-    fc.assert(
+  ])('%s', async (_name, plan) => {
+    await fc.assert(
       fc.property(anySize, anyKeys, fc.nat(8), fc.boolean(), (size, pressed, seconds, large) => {
         const { dashboard, press } = openDashboard(plan(), { size, large, colours: 'dark' });
         press('g', ...keysOf(`${seconds}s`), 'enter', ...pressed);

@@ -1,5 +1,5 @@
 /** In any shipped scenario, at any moment and size, what the default screen shows can be read. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { plainText } from '../../player/picture/legend.ts';
 import type { ViewModel } from '../../player/view/view-model.ts';
@@ -59,28 +59,36 @@ function expectWholeResults(lines: readonly string[], view: ViewModel): void {
   }
 }
 
-test.each(SCENARIOS)('%s: no label over another, no response without its result, nothing beyond the edge', (file) => {
-  const { dashboard, session, view } = openScenario(file, { colours: 'none' });
-  fc.assert(
-    fc.property(fc.integer({ min: 1, max: 1500 }), anySize, fc.option(fc.nat(2), { freq: 2 }), (events, size, peer) => {
-      session.player.forward(Infinity, events);
-      dashboard.resize(size);
-      // A selected node takes the place of the requests.
-      for (const selected of peer === null ? [null] : [peer % view().peers.length, null]) {
-        session.act({ kind: 'select', peer: selected });
-        const screen = plainRows(dashboard);
-        expect(screen).toHaveLength(size.rows);
-        expect(screen.filter((row) => widthOf(row) > size.columns)).toEqual([]);
-        for (const panel of splitPanels(screen, dashboard.ui, view())) {
-          if (panel.name === 'picture') expectWholeLabels(panel.lines, panel.size, dashboard.ui, view());
-          if (panel.name === 'requests') expectWholeResults(panel.lines, view());
-        }
-      }
-    }),
-    // The run only goes forward, so a smaller case would be at another moment.
-    { numRuns: 6, endOnFailure: true, seed: (fc.readConfigureGlobal().seed ?? 0) + SHIPPED.indexOf(file) },
-  );
-});
+test.each(SCENARIOS)(
+  '%s: no label over another, no response without its result, nothing beyond the edge',
+  async (file) => {
+    const { dashboard, session, view } = openScenario(file, { colours: 'none' });
+    await fc.assert(
+      fc.property(
+        fc.integer({ min: 1, max: 1500 }),
+        anySize,
+        fc.option(fc.nat(2), { freq: 2 }),
+        (events, size, peer) => {
+          session.player.forward(Infinity, events);
+          dashboard.resize(size);
+          // A selected node takes the place of the requests.
+          for (const selected of peer === null ? [null] : [peer % view().peers.length, null]) {
+            session.act({ kind: 'select', peer: selected });
+            const screen = plainRows(dashboard);
+            expect(screen).toHaveLength(size.rows);
+            expect(screen.filter((row) => widthOf(row) > size.columns)).toEqual([]);
+            for (const panel of splitPanels(screen, dashboard.ui, view())) {
+              if (panel.name === 'picture') expectWholeLabels(panel.lines, panel.size, dashboard.ui, view());
+              if (panel.name === 'requests') expectWholeResults(panel.lines, view());
+            }
+          }
+        },
+      ),
+      // The run only goes forward, so a smaller case would be at another moment.
+      { numRuns: 6, endOnFailure: true, seed: (fc.readConfigureGlobal().seed ?? 0) + SHIPPED.indexOf(file) },
+    );
+  },
+);
 
 test('has seen many labels and results', () => {
   expect(Math.min(checked.labels, checked.results)).toBeGreaterThan(4.5 * SCENARIOS.length);

@@ -71,7 +71,7 @@ describe.skipIf(!hasTmux).concurrent('on a terminal', () => {
   });
 });
 
-describe.skipIf(!hasTmux)('on a terminal', () => {
+describe.skipIf(!hasTmux)('on a terminal, one at a time', () => {
   it('ctrl+z gives the shell its screen, bg leaves it there, and fg brings the dashboard back, also through npm', () =>
     onTerminal('PS1="ready> " bash --norc -i', SMALL, async (terminal) => {
       const modes = async () => [await terminal.fact('alternate_on'), await terminal.fact('cursor_flag')];

@@ -23,10 +23,7 @@ export type UiAction =
 
 /** An effect of the reducer. The session carries out nearly all of them. */
 export type Command =
-  | SessionAction
-  | { readonly kind: 'repaint' }
-  | { readonly kind: 'suspend' }
-  | { readonly kind: 'quit' };
+  SessionAction | { readonly kind: 'repaint' } | { readonly kind: 'suspend' } | { readonly kind: 'quit' };
 
 /** The next state of the terminal, and the commands to carry out. */
 export interface Transition {

@@ -21,7 +21,7 @@ export interface Limited {
 export function addLimits(wasm: Uint8Array): Limited {
   const parts = [wasm.subarray(0, HEADER_BYTES)];
   let [fuel, loops] = [0, 0];
-  for (const reader = new Reader(wasm.subarray(HEADER_BYTES)); !reader.isAtEnd(); ) {
+  for (const reader = new Reader(wasm.subarray(HEADER_BYTES)); !reader.isAtEnd();) {
     const id = reader.readNumber();
     let section = reader.readSized();
     if (id === SECTION.memory) section = limitMemory(section);

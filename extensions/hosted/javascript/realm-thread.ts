@@ -23,4 +23,4 @@ function block(output: Output): StepArguments {
 }
 
 const realm = startRealm(files, setup, launch, { block, prelude });
-for (let step = mailbox.receive<StepArguments>()!; ; ) step = block(realm.step(...step));
+for (let step = mailbox.receive<StepArguments>()!; ;) step = block(realm.step(...step));

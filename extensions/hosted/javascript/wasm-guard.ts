@@ -28,7 +28,7 @@ export function guardWebAssembly(wasm: Uint8Array): Uint8Array | null {
   const custom: Uint8Array[] = [];
   const encodeSection = (id: number, content?: Uint8Array) =>
     content ? [Uint8Array.of(id), encodeNumber(content.length), content] : [];
-  for (const reader = new Reader(wasm.subarray(HEADER_BYTES)); !reader.isAtEnd(); ) {
+  for (const reader = new Reader(wasm.subarray(HEADER_BYTES)); !reader.isAtEnd();) {
     const [id, content] = [reader.readNumber(), reader.readSized()];
     if (SECTION_ORDER.includes(id)) sections.set(id, content);
     else custom.push(...encodeSection(id, content));

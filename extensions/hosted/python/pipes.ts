@@ -36,7 +36,7 @@ export class Pipes {
 
   private write(bytes: Buffer): void {
     try {
-      for (let at = 0; at < bytes.length; ) at += retry(() => writeSync(this.input, bytes, at));
+      for (let at = 0; at < bytes.length;) at += retry(() => writeSync(this.input, bytes, at));
     } catch (error) {
       // The read that follows finds the end of the pipe.
       if ((error as NodeJS.ErrnoException).code !== 'EPIPE') throw error;

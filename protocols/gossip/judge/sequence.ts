@@ -71,7 +71,7 @@ export function toArray<T>(sequence: Sequence<T>): readonly T[] {
 function mapNode<T>(node: Node<T>, level: number, start: number, end: number, change: Change<T>): Node<T> {
   const copy = [...node] as unknown[];
   const width = capacity(level - 1);
-  for (let index = start; index < end; ) {
+  for (let index = start; index < end;) {
     const child = slot(index, level);
     const next = Math.min(end, index - (index % width) + width);
     if (level === 0) copy[child] = change(node[child] as T, index);

@@ -223,7 +223,7 @@ function readFields(value: Record<string, unknown>, fields: readonly (readonly [
 /** Its methods and getters may use private fields, which only the original has. */
 function copyInstance(instance: Record<string, unknown>): Record<string, unknown> {
   const copy = { ...instance };
-  for (let type = Object.getPrototypeOf(instance); type !== null && type !== Object.prototype; ) {
+  for (let type = Object.getPrototypeOf(instance); type !== null && type !== Object.prototype;) {
     for (const key of Object.getOwnPropertyNames(type)) if (key !== 'constructor') copy[key] = instance[key];
     type = Object.getPrototypeOf(type);
   }

@@ -25,8 +25,7 @@ export interface TypedAnswer {
 
 /** `count` different whole numbers from a range, in ascending order; or one of an earlier draw. */
 export type Draw =
-  | { readonly min: number; readonly max: number; readonly count?: number | undefined }
-  | { readonly among: string };
+  { readonly min: number; readonly max: number; readonly count?: number | undefined } | { readonly among: string };
 
 export interface Instance {
   /** The drawn numbers as text. */

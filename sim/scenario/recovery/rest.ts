@@ -40,7 +40,7 @@ const LONG_DURATION = '10000d';
 export function removeInvalid(corrected: Tree, schema: z.ZodType<ScenarioSettings>): ValidRest | null {
   const removed: Path[] = [];
   const damaged: string[] = [];
-  for (let root = corrected; root.kind === 'map'; ) {
+  for (let root = corrected; root.kind === 'map';) {
     const result = schema.safeParse(toRawValue(root));
     if (result.success) return { root, settings: result.data, removed, damaged };
     const [issue] = withoutConsequences(listIssues(result.error.issues, root));

@@ -126,10 +126,10 @@ export const formatProblems = (...args) => globalThis.earlier.formatProblems(...
       '--against works with scenarios; few.recording is a recording',
     );
     expect(await against(new Map())).toMatch(/^HEAD cannot run this scenario:\nfew\.yaml:1:9: system: /);
-    function Refusing(): never {
+    function refuse(): never {
       throw new SetupError('too many');
     }
-    expect(await against(usual, {}, {}, 'few.yaml', { Simulation: Refusing })).toBe(
+    expect(await against(usual, {}, {}, 'few.yaml', { Simulation: refuse })).toBe(
       'HEAD cannot run this scenario: too many',
     );
   });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { paletteFor } from '../../../cli/shell/terminal.ts';
 import { responseTableLines } from '../../../cli/text/response-table.ts';

@@ -1,6 +1,6 @@
 /** The runs on which the laws of `laws.ts` are checked: the five starters, each with its variants and each kind of fault. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { loadText } from '../../support/load-text.ts';
 
 const rate = (operation: string, perSecond: number, more = '') =>

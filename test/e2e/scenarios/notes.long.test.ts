@@ -1,6 +1,6 @@
 /** What the processes of each system note for the judge and the log, in runs in which much happens. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../../sim/index.ts';
 import { textContextOf, valueText } from '../../../sim/steps/text.ts';
@@ -42,7 +42,7 @@ describe.each(Object.entries(RUNS))('%s', (system, keys) => {
     expect([...new Set(notes.map(({ kind }) => kind))]).toEqual(expect.arrayContaining(KINDS[system].split(' ')));
   });
 
-  test('keeps the contract under any churn, and each note has a complete text', () => {
+  test('keeps the contract under any churn, and each note has a complete text', async () => {
     const rate = fc.integer({ min: 1, max: 30 }).map((count) => `${count}/m`);
     const rates = fc.record({ joins: rate, leaves: rate, crashes: rate });
     const property = fc.property(fc.nat(), rates, (seed, churn) => {
@@ -52,6 +52,6 @@ describe.each(Object.entries(RUNS))('%s', (system, keys) => {
       const texts = notes.map((note) => valueText('note', note, context));
       expect(texts.filter((text) => /^$|undefined|NaN|\[object/.test(text))).toEqual([]);
     });
-    fc.assert(property, { numRuns: runs(6) });
+    await fc.assert(property, { numRuns: runs(6) });
   });
 });

@@ -1,6 +1,6 @@
 // TCP sockets under faults. The expected times follow from Linux's defaults in tcp(7): a first
 // retransmission after 200 ms, waits that double, 127 s for a handshake and about 925 s for data.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../../sim/index.ts';
 import { CoverageObserver } from '../../../sim/tools/hunt/coverage.ts';
@@ -191,14 +191,14 @@ describe('with random networks and faults', () => {
     });
   const check = (faults, predicate) => fc.assert(fc.property(scenarios(faults), predicate), { numRuns: 25 });
 
-  test('without crashes, every byte arrives once and in order', () => {
-    check(harmless, (scenario) => {
+  test('without crashes, every byte arrives once and in order', async () => {
+    await check(harmless, (scenario) => {
       expect(runSockets([echo, sendNumbers], scenario)[1]).toEqual([{ text: numbers, hadError: false }]);
     });
   });
 
-  test('with crashes, a prefix arrives and an error reports the rest; also after a checkpoint', () => {
-    check([...harmless, ...crashes], (scenario) => {
+  test('with crashes, a prefix arrives and an error reports the rest; also after a checkpoint', async () => {
+    await check([...harmless, ...crashes], (scenario) => {
       const simulation = new Simulation(planSockets([echo, sendNumbers], scenario));
       simulation.runUntil(1e6);
       const checkpoint = simulation.snapshot();

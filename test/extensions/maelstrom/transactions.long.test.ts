@@ -1,5 +1,5 @@
 /** The checkers of transactions, against a search over all serial orders, and on textbook anomalies. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Request } from '../../../extensions/maelstrom/types.ts';
 import type { DataType, MicroOperation } from '../../../extensions/maelstrom/workloads/txn-history.ts';
@@ -74,18 +74,21 @@ function toHistory(type: DataType, drafts): Request[] {
 }
 
 describe.each(['list', 'register'] as const)('over a %s', (type) => {
-  test.each(['serializable', 'strict-serializable'] as const)('a history is %s if a serial order exists', (model) => {
-    const verdicts = { true: 0, false: 0 };
-    const agrees = (drafts) => {
-      const history = toHistory(type, drafts);
-      const isValid = hasSerialOrder(history, model === 'strict-serializable');
-      verdicts[`${isValid}`]++;
-      expect(Object.keys(findViolations(type, model, history)).length === 0).toBe(isValid);
-    };
-    const numRuns = 1000 * CASE_FACTOR;
-    fc.assert(fc.property(fc.array(draft, { minLength: 2, maxLength: 6 }), agrees), { seed: 72, numRuns });
-    expect(Math.min(verdicts.true, verdicts.false)).toBeGreaterThan(numRuns / 5);
-  });
+  test.each(['serializable', 'strict-serializable'] as const)(
+    'a history is %s if a serial order exists',
+    async (model) => {
+      const verdicts = { true: 0, false: 0 };
+      const agrees = (drafts) => {
+        const history = toHistory(type, drafts);
+        const isValid = hasSerialOrder(history, model === 'strict-serializable');
+        verdicts[`${isValid}`]++;
+        expect(Object.keys(findViolations(type, model, history)).length === 0).toBe(isValid);
+      };
+      const numRuns = 1000 * CASE_FACTOR;
+      await fc.assert(fc.property(fc.array(draft, { minLength: 2, maxLength: 6 }), agrees), { seed: 72, numRuns });
+      expect(Math.min(verdicts.true, verdicts.false)).toBeGreaterThan(numRuns / 5);
+    },
+  );
 });
 
 /** `w0=1 r0=1 | a1=2 r1=1,2 r0=`: concurrent transactions; after `;` the next ones begin when these have ended. */

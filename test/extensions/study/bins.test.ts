@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { chooseBins } from '../../../extensions/study/bins.ts';
 
@@ -8,8 +8,8 @@ const values = fc.oneof(
   fc.nat().map((each) => each / 4096),
 );
 
-test('the bins sum to the count, and a logarithmic axis has room for each positive value', () => {
-  fc.assert(
+test('the bins sum to the count, and a logarithmic axis has room for each positive value', async () => {
+  await fc.assert(
     fc.property(fc.array(values, { minLength: 1 }), fc.boolean(), (list, isLogarithmic) => {
       const bins = chooseBins(Float64Array.from(list).sort(), isLogarithmic);
       const contents = ({ x, to }) => list.filter((value) => value === x || (value > x && value < to));

@@ -54,7 +54,7 @@ export function drive(program: Program, inputs: readonly string[] = [], { seed =
   const transcript: Transcript = { lines: [], log: [], exit: null };
   const pending = inputs.map((line, index) => ({ line, atUs: (index + 1) * 100_000 }));
   try {
-    for (let wakeUs = 0; transcript.exit === null; ) {
+    for (let wakeUs = 0; transcript.exit === null;) {
       const input = pending.length > 0 && pending[0].atUs <= wakeUs ? pending.shift() : undefined;
       const atUs = input?.atUs ?? wakeUs;
       if (atUs > seconds * 1e6) break;

@@ -1,5 +1,5 @@
 /** The layout of a grid: what is shown when the room is short, and that nothing overlaps. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arrangeScene } from '../../../player/picture/arrange.ts';
 import { overlaps } from '../../../player/picture/collisions.ts';
@@ -54,7 +54,7 @@ describe.each(SIZES)('in %i × %i (terminal: %s)', (width, height, isTerminal) =
     expect(layout.gridCells.flatMap(({ cell }) => cell ?? [])).toEqual(times(5, () => log(3)).flat());
   });
 
-  it('cells are inside the picture, and cover no other cell, text or node', () => {
+  it('cells are inside the picture, and cover no other cell, text or node', async () => {
     const property = fc.property(anyGrid, (grid) => {
       const layout = arrange(grid, width, height, isTerminal);
       const nodes = layout.nodes.map(({ x, y, size }) => ({
@@ -73,7 +73,7 @@ describe.each(SIZES)('in %i × %i (terminal: %s)', (width, height, isTerminal) =
       );
       expect(wrong).toEqual([]);
     });
-    fc.assert(property, { numRuns: runs(15) });
+    await fc.assert(property, { numRuns: runs(15) });
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arrangeScene } from '../../../player/picture/arrange.ts';
 import { distanceToBox, overlaps } from '../../../player/picture/collisions.ts';
@@ -24,8 +24,8 @@ function arrangeHubs(hubs: number, files: number, viewport = PROJECTOR) {
   return arrangeScene(sceneWith({ form: 'circle', marks, indexes, links }), viewport, 1, WORDS);
 }
 
-it("at a projector's size, the web UI draws up to four index tables, which cover no node and no other table", () => {
-  fc.assert(
+it("at a projector's size, the web UI draws up to four index tables, which cover no node and no other table", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 4 }), fc.nat(6), (hubs, files) => {
       const { tables, nodes, texts } = arrangeHubs(hubs, files);
       expect(tables.map(({ label }) => label)).toEqual(times(hubs, (i) => `Index of s${i}`));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { arrangeScene } from '../../../player/picture/arrange.ts';
 import { along, distance } from '../../../player/picture/scene-layout.ts';
@@ -11,8 +11,8 @@ function ringWithLoop(at: number, kind: SceneLink['kind'], isTerminal = false) {
   return arrangeScene(scene, { width: 60, height: 40, isTerminal, widthOf: (text) => text.length });
 }
 
-test('a link from a node to itself is one unbroken loop inside the ring, with one arrowhead', () => {
-  fc.assert(
+test('a link from a node to itself is one unbroken loop inside the ring, with one arrowhead', async () => {
+  await fc.assert(
     fc.property(fc.double({ min: 0, max: 1, noNaN: true }), fc.boolean(), (at, isTerminal) => {
       const { lines, nodes, ring } = ringWithLoop(at, 'wrong', isTerminal);
       const curves = lines.map(({ curve }) => curve);

@@ -1,5 +1,5 @@
 /** How partitions are drawn: as walls, as blocked links or as fences. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arrangeScene } from '../../../player/picture/arrange.ts';
 import { crossesLine } from '../../../player/picture/collisions.ts';
@@ -75,7 +75,7 @@ it.each(['circle', 'lanes'] as const)('in the form %s, a blocked message ends be
   expect(strokes.filter(({ kind, curve }) => kind === 'wall' && crossesLine(curve, lost[0].curve))).toEqual([]);
 });
 
-it('every partition between nodes of any scene is drawn', () => {
+it('every partition between nodes of any scene is drawn', async () => {
   const anyCase = anyScene.chain((scene) => fc.tuple(fc.constant(scene), anyCut(scene.marks.length), fc.boolean()));
   const property = fc.property(anyCase, ([scene, cut, isTerminal]) => {
     const drawn = new Set(scene.marks.map(({ process }) => process));
@@ -84,5 +84,5 @@ it('every partition between nodes of any scene is drawn', () => {
     const { strokes, fenced } = arrangeScene({ ...scene, cuts: [{ ...cut, sides }] }, room(isTerminal));
     expect(fenced.size + strokes.filter(({ kind }) => kind === 'wall').length).toBeGreaterThan(0);
   });
-  fc.assert(property, { numRuns: runs(40) });
+  await fc.assert(property, { numRuns: runs(40) });
 });

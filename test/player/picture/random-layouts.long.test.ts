@@ -1,6 +1,6 @@
 /** What holds for the layout of any scene in any viewport, also where nodes collide and labels must move. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arrangeScene } from '../../../player/picture/arrange.ts';
 import { plainText } from '../../../player/picture/legend.ts';
@@ -41,13 +41,13 @@ describe.each([
   ['in a terminal', true],
   ['in the web UI', false],
 ])('%s', (_, isTerminal) => {
-  function forEachLayout(
+  async function forEachLayout(
     check: (layout: SceneLayout, scene: ShownScene, zoom: number) => void,
     leastWidth = 4,
     leastHeight = 4,
   ) {
     const viewports = anyViewport(isTerminal, leastWidth, leastHeight);
-    fc.assert(
+    await fc.assert(
       fc.property(anyScene, viewports, fc.constantFrom(1, 1, 1, 2), (scene, viewport, zoom) => {
         check(arrangeScene(scene, viewport, zoom), scene, zoom);
       }),
@@ -55,16 +55,16 @@ describe.each([
     );
   }
 
-  it('each node is placed, and all coordinates are finite', () => {
-    forEachLayout(({ nodes, texts, cells, strokes }, scene) => {
+  it('each node is placed, and all coordinates are finite', async () => {
+    await forEachLayout(({ nodes, texts, cells, strokes }, scene) => {
       expect(nodes).toHaveLength(scene.marks.length);
       const points = [...nodes, ...texts, ...cells, ...strokes.flatMap(({ curve }) => curve)];
       expect(points.filter(({ x, y }) => !Number.isFinite(x + y))).toEqual([]);
     });
   });
 
-  it('no text covers another one', () => {
-    forEachLayout((layout) => {
+  it('no text covers another one', async () => {
+    await forEachLayout((layout) => {
       const boxes = boxesOf(layout);
       const overlaps = boxes.flatMap((a, index) =>
         boxes
@@ -76,10 +76,10 @@ describe.each([
     });
   });
 
-  it('no label covers the centre of a node', () => {
+  it('no label covers the centre of a node', async () => {
     // The web UI finds collisions by whole cells, but does not align its texts to them.
     const slack = isTerminal ? 0 : 0.5;
-    forEachLayout((layout) => {
+    await forEachLayout((layout) => {
       const labels = layout.texts.filter(({ isLabel }) => isLabel).map((text) => boxOf(text, layout.viewport));
       const covering = labels.filter(({ left, right, y }) =>
         layout.nodes.some((node) => node.x > left + slack && node.x < right - slack && Math.abs(node.y - y) < 0.5),
@@ -88,8 +88,8 @@ describe.each([
     });
   });
 
-  it('no line runs through a text', () => {
-    forEachLayout((layout) => {
+  it('no line runs through a text', async () => {
+    await forEachLayout((layout) => {
       const points = layout.lines.flatMap(({ curve }) => times(41, (step) => along(curve, step / 40)));
       const crossed = boxesOf(layout).filter(({ left, right, y }) =>
         points.some((point) => point.x > left && point.x < right && Math.abs(point.y - y) < 0.8),
@@ -98,8 +98,8 @@ describe.each([
     });
   });
 
-  it('a label is nearer to its own node than to any other, or a leader line joins the two', () => {
-    forEachLayout((layout) => {
+  it('a label is nearer to its own node than to any other, or a leader line joins the two', async () => {
+    await forEachLayout((layout) => {
       const leaders = layout.strokes.filter(({ kind }) => kind === 'leader').map(({ curve }) => curve);
       const ambiguous = layout.texts.filter((text) => {
         if (text.of === undefined) return false;
@@ -119,8 +119,8 @@ describe.each([
     });
   });
 
-  it.runIf(isTerminal)('a label has a blank column between it and any node', () => {
-    forEachLayout((layout) => {
+  it.runIf(isTerminal)('a label has a blank column between it and any node', async () => {
+    await forEachLayout((layout) => {
       const labels = layout.texts.filter(({ of }) => of !== undefined).map((text) => boxOf(text, layout.viewport));
       const touching = labels.filter(({ left, right, y }) =>
         layout.nodes.some((node) => node.x > left - 1 && node.x < right + 1 && Math.abs(node.y - y) < 1),
@@ -129,8 +129,8 @@ describe.each([
     });
   });
 
-  it('each text is inside the viewport, or starts at its left edge if it is wider', () => {
-    forEachLayout((layout) => {
+  it('each text is inside the viewport, or starts at its left edge if it is wider', async () => {
+    await forEachLayout((layout) => {
       const { width, height } = layout.viewport;
       const outside = boxesOf(layout).filter(
         ({ left, right, length, y }) =>
@@ -140,7 +140,7 @@ describe.each([
     });
   });
 
-  it('each node and each cell is inside a viewport of at least 40 × 20', () => {
+  it('each node and each cell is inside a viewport of at least 40 × 20', async () => {
     function expectInside(
       { nodes, cells, viewport: { width, height } }: SceneLayout,
       { form, marks, grid }: ShownScene,
@@ -152,6 +152,6 @@ describe.each([
       fc.pre(grid === undefined || height / zoom >= 36);
       expect([...nodes, ...cells].filter(({ x, y }) => x < 0 || x > width || y < 0 || y > height)).toEqual([]);
     }
-    forEachLayout(expectInside, 40, 20);
+    await forEachLayout(expectInside, 40, 20);
   });
 });

@@ -1,5 +1,5 @@
 /** Generators of scenes: each form, with regular nodes or with nodes that collide. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { CELLS } from '../../../player/picture/legend.ts';
 import type { ShownCut, ShownGrid, ShownNode, ShownScene } from '../../../player/picture/scene.ts';
 import type { SceneCell } from '../../../sim/index.ts';

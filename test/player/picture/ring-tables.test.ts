@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { arrangeScene } from '../../../player/picture/arrange.ts';
 import { distanceToBox, overlaps } from '../../../player/picture/collisions.ts';
@@ -38,9 +38,9 @@ it.each([
   expect(texts.filter(({ isLabel }) => isLabel)).toHaveLength(ids.length);
 });
 
-it('a table is inside the picture and outside the ring, and covers no other table and no label', () => {
+it('a table is inside the picture and outside the ring, and covers no other table and no label', async () => {
   const ids = fc.uniqueArray(fc.integer({ min: 0, max: 31 }), { minLength: 1, maxLength: 9 });
-  fc.assert(
+  await fc.assert(
     fc.property(ids, fc.integer({ min: 50, max: 90 }), (nodes, width) => {
       const layout = arrangeRing(5, nodes, { ...LAPTOP, width });
       const boxes = layout.tables.map((table) => boxAround(table, table));

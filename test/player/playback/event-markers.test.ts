@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type EventMarker,
@@ -51,8 +51,8 @@ describe('markers', () => {
     expect(markers.before(12, 'wrong')?.event).toBe(10);
   });
 
-  it('are found before and after any event, as in a plain list', () => {
-    fc.assert(
+  it('are found before and after any event, as in a plain list', async () => {
+    await fc.assert(
       fc.property(
         fc.array(said, { maxLength: 60 }),
         fc.nat(130),

@@ -1,6 +1,6 @@
 /** Seeking: a position has the state of a run that goes straight there, whatever the way. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, test } from 'vitest';
 import { Player } from '../../../player/playback/player.ts';
 import { TRUNK } from '../../../player/playback/timeline.ts';
@@ -57,8 +57,8 @@ const move: fc.Arbitrary<Move> = fc.oneof(
 );
 
 describe('a seek in any run', () => {
-  test('to an event or a time, from anywhere, comes to the same moment as going there straight', () => {
-    fc.assert(
+  test('to an event or a time, from anywhere, comes to the same moment as going there straight', async () => {
+    await fc.assert(
       fc.property(anyParts, fc.array(move, { minLength: 1, maxLength: 8 }), (parts, moves) => {
         const player = new Player(planOf(parts));
         const { simulation } = player;

@@ -1,6 +1,6 @@
 /** Seeks and injections in any order, in a run where many processes join in one event. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Player } from '../../../player/playback/player.ts';
 import { runs } from '../../support/long.ts';
@@ -86,8 +86,8 @@ const anyWalk = fc.record({
   moves: fc.array(anyMove, { maxLength: 40, size: 'max' }),
 });
 
-function afterEachMove(check: (player: Player, move: Move) => void): void {
-  fc.assert(
+async function afterEachMove(check: (player: Player, move: Move) => void): Promise<void> {
+  await fc.assert(
     fc.property(anyWalk, ({ eventsPerMs, hasRecording, moves }) => {
       const player = new Player(plan);
       countEvents(player, eventsPerMs);
@@ -103,8 +103,8 @@ function afterEachMove(check: (player: Player, move: Move) => void): void {
   );
 }
 
-test('a position has the state of a run that goes straight there, and the log has only its past', () => {
-  afterEachMove((player, move) => {
+test('a position has the state of a run that goes straight there, and the log has only its past', async () => {
+  await afterEachMove((player, move) => {
     const { simulation, log, position } = player;
     expect(simulation.fingerprint).toBe(straightFingerprint(player));
     if (move.kind === 'to a second') expect(simulation.nowUs).toBe(move.second * 1e6);

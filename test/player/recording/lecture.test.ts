@@ -1,6 +1,6 @@
 /** A recorded session replays as the lecture that the teacher gave. */
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SessionAction } from '../../../player/action.ts';
 import { parseOperation } from '../../../player/operations/arguments.ts';
@@ -335,8 +335,8 @@ describe('a random lecture in a demonstration', () => {
     return [...new Set(bookmarks.map(({ text }) => text.note))];
   }
 
-  it('shows each injection, and each remaining note once in either direction, with the live screen', () => {
-    fc.assert(
+  it('shows each injection, and each remaining note once in either direction, with the live screen', async () => {
+    await fc.assert(
       fc.property(
         demo,
         fc.nat(12),

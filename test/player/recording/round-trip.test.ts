@@ -1,5 +1,5 @@
 /** What a session records, and that a replay of it is the run that was shown. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SessionAction } from '../../../player/action.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
@@ -85,7 +85,7 @@ describe('a replay', () => {
   });
 });
 
-it('whatever the user does, the file is always valid, and finally plays to the fingerprint that was shown', () => {
+it('whatever the user does, the file is always valid, and finally plays to the fingerprint that was shown', async () => {
   const text = `${BEATS.replace('1000s', '10s').replace('20ms', '{ exponential: 50ms }, loss: 5%')}workload: [ { greet: { rate: 3/s } } ]\n`;
   const who = fc.nat(2).map((n) => [{ kind: 'name', name: `greeter-${n}` }]);
   const change = fc.oneof(
@@ -102,7 +102,7 @@ it('whatever the user does, the file is always valid, and finally plays to the f
     change.map((each) => ({ kind: 'whatIf', action: each })),
     fc.string({ maxLength: 12 }).map((title) => bookmark(title.trim())),
   ) as fc.Arbitrary<SessionAction>;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(action, { minLength: 3, maxLength: 14 }), (actions) => {
       const { session, disk, wait, finish } = record(text, ...actions);
       wait(3_000);

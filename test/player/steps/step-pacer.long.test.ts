@@ -1,5 +1,5 @@
 /** However a user moves through a run, it has the same steps. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { plainText } from '../../../player/picture/legend.ts';
 import { HOPS, nextSpeed } from '../../../player/playback/speed.ts';
@@ -34,7 +34,7 @@ function listRests(run: Run): string[] {
   const { driver, player } = run.session;
   const rests = [];
   run.session.act({ kind: 'play' });
-  for (let still = 0; driver.isBusy; ) {
+  for (let still = 0; driver.isBusy;) {
     const before = JSON.stringify([player.position, player.simulation.nowUs]);
     driver.elapse(250, () => false);
     still = before === JSON.stringify([player.position, player.simulation.nowUs]) ? still + 1 : 0;
@@ -67,7 +67,7 @@ const anyCase = fc.record({
 
 test.each(Object.entries(OPERATIONS))(
   'in %s, playing, stepping forward, stepping back and replaying show the same steps',
-  (system, operation) => {
+  async (system, operation) => {
     let repairs = 0;
     const property = fc.property(anyCase, ({ nodes, seed, faults, victim }) => {
       const script = faults.map(({ ms, action }) => `{ at: ${ms}ms, ${action} }`);
@@ -102,7 +102,7 @@ test.each(Object.entries(OPERATIONS))(
       expect(replay.state().view.fingerprint).toBe(fingerprint);
       repairs += forward.filter(isOfRepair).length - 1 - faults.length;
     });
-    fc.assert(property, { numRuns: isFull ? 6 : 1, endOnFailure: true });
+    await fc.assert(property, { numRuns: isFull ? 6 : 1, endOnFailure: true });
     expect(repairs).toBeGreaterThan(0);
   },
 );

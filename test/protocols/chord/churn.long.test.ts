@@ -1,6 +1,6 @@
 // Whole runs with continuous churn: what holds all the while, and how many lookups succeed under permanent loss.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { chord } from '../../../protocols/chord/index.ts';
 import type { ChordTypes } from '../../../protocols/chord/types.ts';
@@ -56,9 +56,9 @@ function run(
   return simulation;
 }
 
-test('the corrected protocol keeps its ring all the while', () => {
+test('the corrected protocol keeps its ring all the while', async () => {
   const kept = ['at least one ring', 'at most one ring', 'ordered ring', 'no duplicates', 'ordered successor lists'];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(1_000_000), (seed) => {
       const { watches } = run('correct', seed, {}, kept, true);
       expect(watches.map(({ name, firstViolation }) => [name, firstViolation])).toEqual(

@@ -1,6 +1,6 @@
 // Tables and routes of small rings against the textbooks' definitions, which are written out here.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { chord } from '../../../protocols/chord/index.ts';
 import type { JudgeState } from '../../../protocols/chord/judge/state.ts';
@@ -47,8 +47,8 @@ function drawTables(ring: Ring): ReadonlyMap<number, SceneTable['rows']> {
   return new Map(tables.map(({ process, rows }) => [world.process(process).boot.me.id, rows]));
 }
 
-test('the picture has the table of the definition for each node', () => {
-  fc.assert(
+test('the picture has the table of the definition for each node', async () => {
+  await fc.assert(
     fc.property(smallRings, ({ bits, nodes }) => {
       const book = defineRing(bits, nodes);
       const tables = drawTables(Ring.manual('paper', bits, nodes));
@@ -66,8 +66,8 @@ describe.each(['iterative', 'recursive'])('%s lookups have the route, the hops a
     ['van Steen', { routeBy: 'fingers', resolve: 'owner' }],
     ['paper', { routeBy: 'fingers' }],
     ['successors', { routeBy: 'successor' }],
-  ] as const)('the rule "%s"', (rule, settings) => {
-    fc.assert(
+  ] as const)('the rule "%s"', async (rule, settings) => {
+    await fc.assert(
       fc.property(smallRings, ({ bits, nodes, ids }) => {
         const ring = Ring.manual('paper', bits, nodes, { routing, ...settings });
         // The conventions differ most for keys that are nodes.
@@ -87,8 +87,8 @@ describe.each(['iterative', 'recursive'])('%s lookups have the route, the hops a
   });
 });
 
-test('a join or a crash changes the rows in which the tables of the definition differ', () => {
-  fc.assert(
+test('a join or a crash changes the rows in which the tables of the definition differ', async () => {
+  await fc.assert(
     fc.property(smallRings, ({ bits, nodes, ids: [id] }) => {
       fc.pre(nodes.length >= 3);
       const after = nodes.includes(id) ? nodes.filter((p) => p !== id) : [...nodes, id];

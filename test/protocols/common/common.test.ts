@@ -1,6 +1,6 @@
 // The small helpers: numbers, tallies of durations, random draws and replies.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { drawDistinct, drawFree } from '../../../protocols/common/draw.ts';
 import { addDuration, durationsSince, meanUs, NO_DURATIONS } from '../../../protocols/common/durations.ts';

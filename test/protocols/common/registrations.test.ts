@@ -28,45 +28,48 @@ test.each([
       partners.flatMap(({ superpeer, confirmed }) => (phase === 'home' && confirmed !== null ? superpeer : [])),
     items: ({ resources }) => resources,
   },
-])('"indexes accurate" and $gauge agree with a full scan, with churn, overwrites and going back in time', (row) => {
-  const { system, gauge, overwrites, homes, items } = row;
+])(
+  '"indexes accurate" and $gauge agree with a full scan, with churn, overwrites and going back in time',
+  async (row) => {
+    const { system, gauge, overwrites, homes, items } = row;
 
-  function scan({ world }: Simulation) {
-    const live = allProcesses(world).filter(({ address }) => world.alive(address));
-    const indexed = live.flatMap(({ address, state }) =>
-      entriesOf(state.index?.byHolder ?? null).map(([holder, list]) => [
-        address,
-        holder,
-        list.map((item) => Object.values(item).join()).sort(),
-      ]),
-    );
-    const wanted = live
-      .filter(({ state }) => 'resources' in state)
-      .flatMap(({ address, state }) =>
-        homes(state).flatMap((home) => (world.alive(home) ? [[home, address, items(state).toSorted()]] : [])),
+    function scan({ world }: Simulation) {
+      const live = allProcesses(world).filter(({ address }) => world.alive(address));
+      const indexed = live.flatMap(({ address, state }) =>
+        entriesOf(state.index?.byHolder ?? null).map(([holder, list]) => [
+          address,
+          holder,
+          list.map((item) => Object.values(item).join()).sort(),
+        ]),
       );
-    const stale = indexed.flatMap(([, holder, list]) =>
-      list.filter((item) => !world.alive(holder) || !items(world.process(holder).state).includes(item)),
-    );
-    return { isAccurate: indexed.sort().join(';') === wanted.sort().join(';'), stale: stale.length };
-  }
+      const wanted = live
+        .filter(({ state }) => 'resources' in state)
+        .flatMap(({ address, state }) =>
+          homes(state).flatMap((home) => (world.alive(home) ? [[home, address, items(state).toSorted()]] : [])),
+        );
+      const stale = indexed.flatMap(([, holder, list]) =>
+        list.filter((item) => !world.alive(holder) || !items(world.process(holder).state).includes(item)),
+      );
+      return { isAccurate: indexed.sort().join(';') === wanted.sort().join(';'), stale: stale.length };
+    }
 
-  const seen = new Set<boolean>();
-  const agrees = fc.property(fc.nat(), fc.constantFrom('described', 'hardened'), travels, (seed, variant, moves) => {
-    const scenario = `seed: ${seed}, variant: ${variant}, nodes: 3, duration: 1m, config: { catalogue: 8 }, network: { latency: 50ms },
+    const seen = new Set<boolean>();
+    const agrees = fc.property(fc.nat(), fc.constantFrom('described', 'hardened'), travels, (seed, variant, moves) => {
+      const scenario = `seed: ${seed}, variant: ${variant}, nodes: 3, duration: 1m, config: { catalogue: 8 }, network: { latency: 50ms },
       churn: { joins: 6/min, leaves: 3/min }, faults: [{ rate: 6/min, crash: { nodes: any, restart: after 1s } }],
       workload: [{ addResource: { rate: 2/s } }, { removeResource: { rate: 2/s } }, ${overwrites}]`;
-    const simulation = new Simulation(planFrom(system, scenario));
-    travel(simulation, moves, () => {
-      const { world, judged } = simulation;
-      const isAccurate = system.properties['indexes accurate'].check(world, judged) === null;
-      expect({ isAccurate, stale: system.gauges(world, judged)[gauge] }).toEqual(scan(simulation));
-      seen.add(isAccurate);
+      const simulation = new Simulation(planFrom(system, scenario));
+      travel(simulation, moves, () => {
+        const { world, judged } = simulation;
+        const isAccurate = system.properties['indexes accurate'].check(world, judged) === null;
+        expect({ isAccurate, stale: system.gauges(world, judged)[gauge] }).toEqual(scan(simulation));
+        seen.add(isAccurate);
+      });
     });
-  });
-  fc.assert(agrees, { numRuns: isLong ? 5 : 2 });
-  expect(seen.size).toBe(2);
-});
+    await fc.assert(agrees, { numRuns: isLong ? 5 : 2 });
+    expect(seen.size).toBe(2);
+  },
+);
 
 test('two lists are compared again only after a change, even one in place', () => {
   const indexed = [{ key: 'a' }, { key: 'b' }];

@@ -1,7 +1,7 @@
 // Looks for damage that outlasts its faults. The system suffers some transient faults, settles, and
 // is inspected. From that state it suffers each single crash, settles, and is inspected again.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FAULTS } from '../../../sim/faults/kinds.ts';
 import { SECOND, Simulation } from '../../../sim/index.ts';
 import { loadText } from '../../support/load-text.ts';

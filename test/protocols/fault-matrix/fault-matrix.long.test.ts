@@ -2,7 +2,7 @@
 // `columns.ts` what each system promises, and `cell.ts` how one case is run and judged.
 
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
 import { FAULTS } from '../../../sim/faults/kinds.ts';
@@ -112,7 +112,7 @@ describe.each(Object.entries(COLUMNS))('%s', (name, column) => {
     expect(Object.keys(findDamage(name, example, simulate(name, SEED, example)))).toContain(reports[0]);
   });
 
-  test('overlapping pairs', () => {
+  test('overlapping pairs', async () => {
     const hitOf = (rows: readonly string[]) =>
       fc.record({
         row: fc.constantFrom(...rows),
@@ -124,7 +124,7 @@ describe.each(Object.entries(COLUMNS))('%s', (name, column) => {
     const pairs = fc
       .tuple(hitOf(rows), hitOf(rows.filter((row) => ROWS[row].faults !== undefined)))
       .filter(([a, b]) => Math.max(a.fromS, b.fromS) < Math.min(a.untilS, b.untilS));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(1000), fc.noBias(pairs), (seed, hits) => {
         const simulation = simulate(name, seed, hits);
         const damage = hits.some(({ row }) => ROWS[row].lies) ? {} : findDamage(name, hits, simulation);

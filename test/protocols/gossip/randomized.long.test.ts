@@ -1,6 +1,6 @@
 // Small runs with any strategy, traits and topology, and many faults.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import { runs } from '../../support/long.ts';
@@ -49,8 +49,8 @@ const UPDATES = 'publish: { rate: 0.1/s, quorum: 2 }, addFile: { rate: 0.3/s }, 
 
 test.each(STRATEGIES)(
   '%s: any run keeps the contract and is reproducible; no version goes back or is made up',
-  (strategy) => {
-    fc.assert(
+  async (strategy) => {
+    await fc.assert(
       fc.property(
         fc.nat(),
         anySettings,
@@ -75,8 +75,8 @@ test.each(STRATEGIES)(
 // Rumor mongering is left out: by design, a rumor may die before it has reached all peers.
 test.each(STRATEGIES.filter((one) => one !== 'rumor'))(
   '%s: without faults and updates, every result is fresh or merely stale',
-  (strategy) => {
-    fc.assert(
+  async (strategy) => {
+    await fc.assert(
       fc.property(fc.nat(), anyTraits, (seed, traits) => {
         const scenario = `seed: ${seed}, nodes: 4, duration: 45s, traits: ${JSON.stringify(traits)},
           config: { strategy: ${strategy}, t1: 5s, t2: 500ms, t3: 500ms, files: 2, catalogue: 5 },

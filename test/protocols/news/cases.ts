@@ -1,6 +1,6 @@
 // Generates the cases of `guarantees.test.ts`: small news clusters, their users' operations, and faults.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { latency, settingsOrDefaults } from '../../support/protocols/conditions.ts';
 import {
   anyCrash,

@@ -2,7 +2,7 @@
 // simulator runs the `scenario` of each case, and `check` compares what the clients were told with a model.
 // `cases.ts` has the generators, and `model.ts` the model: the service as one sequential program.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { news } from '../../../protocols/news/index.ts';
 import { expectServed, expectThroughputReturns, recoversWithDefaults } from '../../support/protocols/availability.ts';

@@ -1,6 +1,6 @@
 /** Small runs with each trait, unusual settings, all operations and many faults. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { news } from '../../../protocols/news/index.ts';
 import { runs } from '../../support/long.ts';
@@ -97,9 +97,9 @@ const scenarioOf = (seed: number, head: string, config: object) =>
 
 test.each(CASES)(
   '%s: a run is deterministic, can be shown, and keeps the contract and the invariants',
-  (name, head, config, faults) => {
+  async (name, head, config, faults) => {
     const invariants = name.startsWith('hardened') ? [...INVARIANTS, ...HARDENED_INVARIANTS] : INVARIANTS;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const simulation = expectSoundRun(news, `${scenarioOf(seed, head, config)}, ${faults}`);
         expect(violationsOf(simulation, invariants)).toEqual([]);
@@ -109,8 +109,8 @@ test.each(CASES)(
   },
 );
 
-test('hardened, without faults, no verdict is bad', () => {
-  fc.assert(
+test('hardened, without faults, no verdict is bad', async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.constantFrom({}, PAIR), (seed, config) => {
       const simulation = runScenario(news, scenarioOf(seed, `variant: hardened, ${FAST}`, config));
       expect(simulation.history.length).toBeGreaterThan(50);

@@ -1,5 +1,5 @@
 /** What a picture says about a fault and its repair is true, in runs with all kinds of faults. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { plainText } from '../../../player/picture/legend.ts';
 import { SECOND, Simulation } from '../../../sim/index.ts';
@@ -92,13 +92,13 @@ function drawScenarios({ system, variants = ['hardened', 'described'], configs, 
   );
 }
 
-test.each(SYSTEMS)('$system', (row) => {
+test.each(SYSTEMS)('$system', async (row) => {
   const checked = new Set<string>();
   const property = fc.property(drawScenarios(row), (text) => {
     const simulation = new Simulation(loadText(text).plan);
     const { world, plan } = simulation;
     const oracle = row.createOracle(world);
-    for (let frame = 0; simulation.step(); ) {
+    for (let frame = 0; simulation.step();) {
       oracle.watch?.();
       if (world.nowUs < (0.1 + 0.4 * frame) * SECOND) continue;
       const recent = { sinceUs: world.nowUs - SECOND, reacted: new Set([0, 1, 2]), inSteps: [] };
@@ -111,6 +111,6 @@ test.each(SYSTEMS)('$system', (row) => {
       oracle.check(scene, claim);
     }
   });
-  fc.assert(property, { numRuns: isFull ? 100 : 10, unbiased: true, endOnFailure: true });
+  await fc.assert(property, { numRuns: isFull ? 100 : 10, plugins: [fc.unbiased()], endOnFailure: true });
   expect([...checked]).toEqual(expect.arrayContaining(row.sometimes));
 });

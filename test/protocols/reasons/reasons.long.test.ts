@@ -1,7 +1,7 @@
 // A reason is the first sentences of `why`, which each system writes itself. Each must be true by the log
 // of the run, and be about the failure. A new kind of sentence needs a claim in its system's file here.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
@@ -28,7 +28,7 @@ test('each system that gives reasons has an oracle', () => {
 test.each(Object.entries(ORACLES))(
   'the reasons of %s agree with the trace, and most failures have one',
   { timeout: 300_000 * Math.max(1, CASE_FACTOR) },
-  (system, { claims, needsReason }) => {
+  async (system, { claims, needsReason }) => {
     const reasons: (readonly string[])[] = [];
     const check = (trace: Trace, failure: Failure) => {
       const { sentences, record, property } = failure;
@@ -49,7 +49,7 @@ test.each(Object.entries(ORACLES))(
       for (const failure of trace.play()) check(trace, failure);
     });
     const numRuns = Math.ceil((isFull ? 24 : SAMPLED_RUNS[system]) * CASE_FACTOR);
-    fc.assert(property, { numRuns, endOnFailure: true, maxSkipsPerRun: 3 });
+    await fc.assert(property, { numRuns, endOnFailure: true, maxSkipsPerRun: 3 });
     const explained = reasons.filter((sentences) => sentences.length > 0);
     expect(explained.length).toBeGreaterThan(MIN_EXPLAINED * reasons.length);
     if (system === 'chord') expect(explained.join(), 'the plainest reason').toContain('did not know');

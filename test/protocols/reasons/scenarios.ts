@@ -1,6 +1,6 @@
 // Harsh runs, in which many results are wrong for many reasons: any settings, faults, loss and churn.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { latency } from '../../support/protocols/conditions.ts';
 import {
   churn,

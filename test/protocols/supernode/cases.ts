@@ -1,7 +1,7 @@
 // Generates the cases of `guarantees.test.ts`: the cases of any file-sharing network, with the
 // settings and the operations of supernodes.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { settingsOrDefaults } from '../../support/protocols/conditions.ts';
 import type { TimedAction } from '../../support/protocols/faults.ts';
 import type { Scenario, Settings } from '../../support/protocols/scenarios.ts';

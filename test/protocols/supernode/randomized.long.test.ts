@@ -1,6 +1,6 @@
 /** Small runs with unusual settings, all operations and many faults, which reach the rare orders of events. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { supernode } from '../../../protocols/supernode/index.ts';
 import { runs } from '../../support/long.ts';
@@ -43,8 +43,8 @@ const scenarios = (setup: string) =>
   );
 
 describe.each(Object.entries(SETUPS))('%s', (_title, setup) => {
-  test('a run is deterministic, can be shown, and keeps the contract and the invariants', () => {
-    fc.assert(
+  test('a run is deterministic, can be shown, and keeps the contract and the invariants', async () => {
+    await fc.assert(
       fc.property(scenarios(setup), (scenario) => {
         const simulation = expectSoundRun(supernode, scenario);
         expect(violationsOf(simulation, INVARIANTS)).toEqual([]);
@@ -55,8 +55,8 @@ describe.each(Object.entries(SETUPS))('%s', (_title, setup) => {
     );
   });
 
-  test('the engine sees each change of a property at once', () => {
-    fc.assert(
+  test('the engine sees each change of a property at once', async () => {
+    await fc.assert(
       fc.property(scenarios(setup), (scenario) => {
         expect(missedChanges(supernode, scenario)).toEqual([]);
       }),
@@ -65,8 +65,8 @@ describe.each(Object.entries(SETUPS))('%s', (_title, setup) => {
   });
 });
 
-test('hardened, without faults and changes of files, no verdict is bad', () => {
-  fc.assert(
+test('hardened, without faults and changes of files, no verdict is bad', async () => {
+  await fc.assert(
     fc.property(fc.nat(), (seed) => {
       const simulation = runScenario(
         supernode,

@@ -1,7 +1,7 @@
 // Generates the cases of `guarantees.test.ts`: the cases of any file-sharing network, with the
 // settings, the operations and the overlays of superpeers.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { anySubsetOf, settingsOrDefaults } from '../../support/protocols/conditions.ts';
 import type { TimedAction } from '../../support/protocols/faults.ts';
 import type { Scenario, Settings } from '../../support/protocols/scenarios.ts';

@@ -1,6 +1,6 @@
 /** Small runs with unusual settings, all operations and many faults, which reach the rare orders of events. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../../protocols/superpeer/index.ts';
 import { runs } from '../../support/long.ts';
@@ -46,8 +46,8 @@ const scenarios = (setup: string) =>
   );
 
 describe.each(Object.entries(SETUPS))('%s', (_title, setup) => {
-  test('a run is deterministic, can be shown, and keeps the contract and the invariants', () => {
-    fc.assert(
+  test('a run is deterministic, can be shown, and keeps the contract and the invariants', async () => {
+    await fc.assert(
       fc.property(scenarios(setup), (scenario) => {
         const simulation = expectSoundRun(superpeer, scenario);
         expect(violationsOf(simulation, INVARIANTS)).toEqual([]);
@@ -56,8 +56,8 @@ describe.each(Object.entries(SETUPS))('%s', (_title, setup) => {
     );
   });
 
-  test('the engine sees each change of a property at once', () => {
-    fc.assert(
+  test('the engine sees each change of a property at once', async () => {
+    await fc.assert(
       fc.property(scenarios(setup), (scenario) => {
         expect(missedChanges(superpeer, scenario)).toEqual([]);
       }),
@@ -66,8 +66,8 @@ describe.each(Object.entries(SETUPS))('%s', (_title, setup) => {
   });
 });
 
-test('hardened, without faults and changes of files, no verdict is bad', () => {
-  fc.assert(
+test('hardened, without faults and changes of files, no verdict is bad', async () => {
+  await fc.assert(
     fc.property(fc.nat(), (seed) => {
       const simulation = runScenario(
         superpeer,

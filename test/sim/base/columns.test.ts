@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { AppendLog } from '../../../sim/base/append-log.ts';
 import { indices } from '../../../sim/base/collections.ts';
@@ -9,13 +9,13 @@ function listsIn(columns: Columns): Readonly<Record<string, readonly number[]>> 
   return Object.fromEntries(columns.all.map((column) => [column.name, [...concatValues([column])]]));
 }
 
-test('columns and plain lists agree after any snapshots and restores', () => {
+test('columns and plain lists agree after any snapshots and restores', async () => {
   const command = fc.oneof(
     fc.record({ push: fc.nat(1_500), to: fc.constantFrom('a', 'b', 'c') }),
     fc.constant('save' as const),
     fc.record({ restore: fc.nat(5) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(command, { maxLength: 20, size: 'max' }), (commands) => {
       const columns = new Columns();
       let lists: Readonly<Record<string, readonly number[]>> = {};

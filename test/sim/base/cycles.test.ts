@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CIRCULAR, withoutCycles } from '../../../sim/base/cycles.ts';
 
-test('a value without a cycle stays the same object, also with a shared part', () => {
-  fc.assert(
+test('a value without a cycle stays the same object, also with a shared part', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (part) => {
       const value = { first: part, second: [part, Number.NaN] };
       expect(withoutCycles(value)).toBe(value);

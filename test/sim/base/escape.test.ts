@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { escapeDeep, escapeLine, escapeText, shellQuote } from '../../../sim/base/escape.ts';
 import { needs } from '../../support/needs.ts';
@@ -17,9 +17,11 @@ test.each(['my ring.yaml', "Ana's", 'año', 'a&b', 'expect=[]', 'nodes=1,2', '@a
   (text) => expect(shellQuote(text)).toBe(`"${text}"`),
 );
 
-test('sh reads a quoted argument back', () => {
+test('sh reads a quoted argument back', async () => {
   needs('a POSIX system');
-  const texts = fc.sample(fc.string({ unit: fc.constantFrom(...'a ñ\'"\\$`!#*~%\n'), maxLength: 5 }), 500);
+  const texts = await fc.sample(fc.string({ unit: fc.constantFrom(...'a ñ\'"\\$`!#*~%\n'), maxLength: 5 }), {
+    numRuns: 500,
+  });
   const printed = execFileSync('/bin/sh', ['-c', `printf '%s|' ${texts.map(shellQuote).join(' ')}`]);
   expect(String(printed).split('|').slice(0, -1)).toEqual(texts);
 });

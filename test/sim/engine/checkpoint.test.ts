@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ProcessRecord } from '../../../sim/engine/processes/process-record.ts';
 import { type Action, type Checkpoint, type NetworkPlan, planOf, Simulation, type World } from '../../../sim/index.ts';
@@ -23,8 +23,8 @@ import { runs } from '../../support/long.ts';
 const fresh = (parts: PlanParts): Simulation => new Simulation(randomPlan(parts));
 
 describe('checkpoints', () => {
-  test('can be restored in any order, also forward', () => {
-    fc.assert(
+  test('can be restored in any order, also forward', async () => {
+    await fc.assert(
       fc.property(anyParts, fc.array(fc.nat(7), { minLength: 4, maxLength: 10 }), (parts, order) => {
         const simulation = fresh(parts);
         const saved: { checkpoint: Checkpoint; seen: unknown }[] = [];
@@ -44,8 +44,8 @@ describe('checkpoints', () => {
     );
   });
 
-  test('of another branch can be restored, even if other processes joined there', () => {
-    fc.assert(
+  test('of another branch can be restored, even if other processes joined there', async () => {
+    await fc.assert(
       fc.property(
         anyParts,
         fc.tuple(fc.array(anyAction, { maxLength: 3 }), fc.array(anyAction, { maxLength: 3 })),
@@ -144,8 +144,8 @@ function contentOf(checkpoint: Checkpoint): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(parts).map(([name, part]) => [name, JSON.stringify(part, plain)]));
 }
 
-test('a checkpoint after a restore equals the one that was restored', () => {
-  fc.assert(
+test('a checkpoint after a restore equals the one that was restored', async () => {
+  await fc.assert(
     fc.property(anyParts, (parts) => {
       const plan = randomPlan(parts);
       const run = new Simulation(plan);
@@ -262,8 +262,8 @@ describe('after a visit to another branch', () => {
   });
 });
 
-test('a checkpoint shares what has not changed, and notices a change of any field', () => {
-  const simulation = fresh(fc.sample(anyParts, 1)[0]);
+test('a checkpoint shares what has not changed, and notices a change of any field', async () => {
+  const simulation = fresh((await fc.sample(anyParts, { numRuns: 1 }))[0]);
   const [first, second] = [simulation.snapshot().members, simulation.snapshot().members];
   expect(second.savedRecords[0]).toBe(first.savedRecords[0]);
   expect(second.savedHosts[0]).toBe(first.savedHosts[0]);

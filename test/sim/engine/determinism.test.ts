@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { markTested } from '../../../sim/contract/strictness.ts';
 import { RecordedDraws } from '../../../sim/engine/recorded-draws.ts';
@@ -18,8 +18,8 @@ function ran(parts: PlanParts): Simulation {
 }
 
 describe('the same plan gives the same run', () => {
-  test('twice, also with an observer, recorded draws and frozen values', () => {
-    fc.assert(
+  test('twice, also with an observer, recorded draws and frozen values', async () => {
+    await fc.assert(
       fc.property(anyParts, (parts) => {
         const options = { observer: new StepRecorder(), tape: new RecordedDraws(), freeze: true };
         // Without freezing, the properties of an untested system are checked more often.
@@ -34,9 +34,9 @@ describe('the same plan gives the same run', () => {
     );
   });
 
-  test('in single steps, in batches of any size, and in periods of any length', () => {
+  test('in single steps, in batches of any size, and in periods of any length', async () => {
     const pace = fc.record({ aheadUs: fc.nat(200_000), atMost: fc.constantFrom(0, 1, 2, 7, 100, Infinity) });
-    fc.assert(
+    await fc.assert(
       fc.property(anyParts, fc.array(pace, { maxLength: 30 }), (parts, paces) => {
         const straight = ran(parts);
         const stepped = fresh(parts);
@@ -54,12 +54,12 @@ describe('the same plan gives the same run', () => {
   });
 });
 
-test('two simultaneous runs do not affect each other', () => {
-  fc.assert(
+test('two simultaneous runs do not affect each other', async () => {
+  await fc.assert(
     fc.property(anyParts, anyParts, (parts, others) => {
       const one = fresh(parts);
       const other = fresh(others);
-      for (let going = true; going; ) going = [one.step(), other.step()].includes(true);
+      for (let going = true; going;) going = [one.step(), other.step()].includes(true);
       expect(observableState(one)).toEqual(observableState(ran(parts)));
       expect(observableState(other)).toEqual(observableState(ran(others)));
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { toCanonicalJson } from '../../../sim/engine/effect-hash.ts';
 
@@ -9,8 +9,8 @@ function reverseKeys(value: unknown): unknown {
   return Object.fromEntries(entries.reverse());
 }
 
-test('canonical JSON has the whole value, and does not depend on the order of keys', () => {
-  fc.assert(
+test('canonical JSON has the whole value, and does not depend on the order of keys', async () => {
+  await fc.assert(
     fc.property(fc.json(), (json) => {
       const value = JSON.parse(json);
       expect(JSON.parse(toCanonicalJson(value))).toEqual(value);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { TIMER } from '../../../sim/engine/event-kind.ts';
 import { EventPool } from '../../../sim/engine/event-pool.ts';
@@ -33,11 +33,11 @@ function runTwice(plan: Plan) {
 test.each([
   ['reused', EventPool.prototype.release],
   ['poisoned', poison],
-])('a run and its checkpoints are the same if released events are %s', (_, release) => {
+])('a run and its checkpoints are the same if released events are %s', async (_, release) => {
   const isPooling = vi.spyOn(EventQueue.prototype, 'isWheelBusy');
   const take = vi.spyOn(EventPool.prototype, 'take');
   vi.spyOn(EventPool.prototype, 'release').mockImplementation(release);
-  fc.assert(
+  await fc.assert(
     fc.property(anyParts, (parts) => {
       isPooling.mockReturnValue(false);
       const expected = runTwice(randomPlan(parts));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../../sim/base/collections.ts';
 import { DATAGRAM, TIMER } from '../../../sim/engine/event-kind.ts';
@@ -149,8 +149,8 @@ describe('the event queue and a sorted array', () => {
   test.each([
     ['after every command', fc.array(command, { maxLength: 60, size: 'max' }), 300],
     ['with thousands of events', fc.array(largeCommand, { minLength: 5, maxLength: 14, size: 'max' }), 15],
-  ])('agree %s', (_, anyCommands, cases) => {
-    fc.assert(
+  ])('agree %s', async (_, anyCommands, cases) => {
+    await fc.assert(
       fc.property(anyCommands, (commands) => {
         const pair = new Pair();
         for (const each of commands) {
@@ -162,10 +162,10 @@ describe('the event queue and a sorted array', () => {
     );
   });
 
-  test('agree in a timing wheel: with ties, at the edges of ticks and of its span, and from checkpoints', () => {
+  test('agree in a timing wheel: with ties, at the edges of ticks and of its span, and from checkpoints', async () => {
     const startUs = fc.constantFrom(0, 2 ** 31 - 4096, 2 ** 32 - 4096, 2 ** 45);
     let fromWheel = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), startUs, (seed, nowUs) => {
         const pair = Object.assign(new Pair(), { nowUs });
         const random = new Stream(seed);

@@ -1,6 +1,6 @@
 /** Flooding on a connected graph: each node passes what is new to it on to all neighbours but the one that it came from. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   type Context,
@@ -91,8 +91,8 @@ const delays: fc.Arbitrary<Distribution> = fc.constantFrom<Distribution[]>(
   { kind: 'uniform', lowUs: 0, highUs: 200_000 },
 );
 
-test('sends exactly 2E − N + 1 messages, whatever the delays', () => {
-  fc.assert(
+test('sends exactly 2E − N + 1 messages, whatever the delays', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 80 }), fc.nat(150), fc.nat(1e6), delays, (nodes, extra, seed, latency) => {
       const neighbours = graphOf(nodes, extra, new Stream(seed));
       const edges = neighbours.reduce((sum, list) => sum + list.length, 0) / 2;

@@ -1,5 +1,5 @@
 /** What holds for every run, whatever its network, faults, churn and workload. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Intervention, RecordedDraws } from '../../../sim/engine/recorded-draws.ts';
 import { DROP_REASONS, type Plan, Simulation, type SimulationOptions } from '../../../sim/index.ts';
@@ -14,8 +14,8 @@ import { readTrace } from '../../support/sim/trace-reader.ts';
 
 const numRuns = isFull ? 150 : 10;
 
-function forAnyPlan(check: (plan: Plan) => void, cases = numRuns): void {
-  fc.assert(
+async function forAnyPlan(check: (plan: Plan) => void, cases = numRuns): Promise<void> {
+  await fc.assert(
     fc.property(anyParts, (parts) => check(randomPlan(parts))),
     { numRuns: cases },
   );
@@ -29,9 +29,9 @@ function runToEnd(plan: Plan, options: SimulationOptions = {}): Simulation {
 }
 
 describe('a run', () => {
-  test('reaches its end, and keeps the invariants of the engine', () => {
+  test('reaches its end, and keeps the invariants of the engine', async () => {
     const reasons = new Set<string>();
-    forAnyPlan((plan) => {
+    await forAnyPlan((plan) => {
       const run = runWithInvariants(plan, (run) => {
         const [message] = run.events % 50 === 0 ? run.world.inFlight() : [];
         if (message !== undefined) run.inject({ kind: 'lose', sequence: message.sequence }, 'lose');
@@ -43,8 +43,8 @@ describe('a run', () => {
     expect(reasons).toEqual(new Set(DROP_REASONS));
   });
 
-  test('tells an observer each event, drop and verdict', () => {
-    forAnyPlan((plan) => {
+  test('tells an observer each event, drop and verdict', async () => {
+    await forAnyPlan((plan) => {
       const told = { events: 0, drops: 0, verdicts: 0 };
       const observer = { event: () => told.events++, dropped: () => told.drops++, ended: () => told.verdicts++ };
       const { events, counters, history } = runToEnd(plan, { observer });
@@ -53,8 +53,8 @@ describe('a run', () => {
     });
   });
 
-  test('has a valid trace, with a line for each event', () => {
-    forAnyPlan((plan) => {
+  test('has a valid trace, with a line for each event', async () => {
+    await forAnyPlan((plan) => {
       const lines: string[] = [];
       const manifest = createManifest({ plan, file: 'random.yaml', text: '', overrides: [], engine: '1.0.0' });
       const writer = new TraceWriter(manifest, (line) => lines.push(line));
@@ -64,8 +64,8 @@ describe('a run', () => {
     });
   });
 
-  test('has a readable text for each fact', () => {
-    forAnyPlan((plan) => {
+  test('has a readable text for each fact', async () => {
+    await forAnyPlan((plan) => {
       const texts: string[] = [];
       const read = (fact: Fact, _: unknown, run: Simulation) => texts.push(factText(fact, textContextOf(run)));
       runToEnd(plan, { observer: new StepRecorder({ read }) });
@@ -88,16 +88,16 @@ describe('a replay with recorded draws', () => {
     return { original, packets: tape.packets, actions: [...actions], replay };
   }
 
-  test('is the original run if nothing is changed', () => {
-    forAnyPlan((plan) => {
+  test('is the original run if nothing is changed', async () => {
+    await forAnyPlan((plan) => {
       const { original, replay } = record(plan);
       expect(observableState(replay({}))).toEqual(observableState(original));
     });
   });
 
-  test('is repeatable and keeps its accounts under any intervention', () => {
+  test('is repeatable and keeps its accounts under any intervention', async () => {
     const eachThird = <T>(all: readonly T[]) => all.filter((_, index) => index % 3 === 1);
-    fc.assert(
+    await fc.assert(
       fc.property(anyParts, fc.constantFrom('without', 'removed', 'delays'), (parts, kind) => {
         const plan = randomPlan(parts);
         const { packets, actions, replay } = record(plan);

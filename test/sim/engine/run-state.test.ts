@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { assert } from '../../../sim/base/assert.ts';
 import { restoreCheckpoint, takeCheckpoint } from '../../../sim/engine/checkpoint.ts';
@@ -24,7 +24,7 @@ function listViolated(engine: Engine, before: Pick<Engine, 'nowUs' | 'workloadEn
   return Object.keys(claims).filter((claim) => !claims[claim]);
 }
 
-test('the invariants of the variables hold between any two events', () => {
+test('the invariants of the variables hold between any two events', async () => {
   const holds = fc.property(anyParts, (parts) => {
     const engine = new Engine(randomPlan(parts), {});
     engine.begin();
@@ -38,7 +38,7 @@ test('the invariants of the variables hold between any two events', () => {
     expect(engine.finished).toBe(true);
     expect(engine.scheduled).toBeGreaterThan(0);
   });
-  fc.assert(holds, { numRuns: 10 });
+  await fc.assert(holds, { numRuns: 10 });
 });
 
 test('no operation is current after a run that was aborted within one is restored', () => {

@@ -1,5 +1,5 @@
 /** The latency of a message tells whether it went between the halves, without asking the selectors. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SECOND, Simulation } from '../../../sim/index.ts';
 import { defineMachine, defineSystem } from '../../../sim/protocol.ts';
@@ -55,7 +55,7 @@ test.each([
   [{ partition: ['0-2', '3-5'] }, SESSIONS, [1, 2]],
   [{ degrade: { between: ['eu', 'us'], loss: 1 } }, SESSIONS, [1, 2]],
   [{ isolate: 'right' }, SESSIONS, [1]],
-])('under churn, nothing crosses %j', (fault, churn, within) => {
+])('under churn, nothing crosses %j', async (fault, churn, within) => {
   const holds = (seed: number) => void expect(listLatencies(fault, { churn, seed })).toEqual(within);
-  fc.assert(fc.property(fc.nat(), holds), { numRuns: 5 });
+  await fc.assert(fc.property(fc.nat(), holds), { numRuns: 5 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../../sim/base/collections.ts';
 import { extendOrder, type Order } from '../../../sim/linearizability/incremental.ts';
@@ -20,8 +20,8 @@ describe('an order that grows', () => {
   const orderIn = (found: ReturnType<typeof extendOrder<number, Operation, Outcome>>) =>
     typeof found === 'string' ? null : found.order;
 
-  test('is valid after each instant, until a full search finds a violation too', () => {
-    fc.assert(
+  test('is valid after each instant, until a full search finds a violation too', async () => {
+    await fc.assert(
       fc.property(anyHistory(['']), (history) => {
         let order: Found = null;
         for (const now of indices(20)) {

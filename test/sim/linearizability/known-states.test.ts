@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { createNode, KnownStates } from '../../../sim/linearizability/known-states.ts';
 import { findOrder } from '../../../sim/linearizability/search.ts';
@@ -11,10 +11,10 @@ const counter = {
   key: ({ sum }) => String(sum),
 };
 
-test('known steps lead to the states that the model gives, and only equal states are identified', () => {
+test('known steps lead to the states that the model gives, and only equal states are identified', async () => {
   const entry = fc.record({ operation: fc.nat(4), outcome: fc.option(fc.nat(4), { freq: 2 }) });
   const walk = fc.array(fc.tuple(fc.nat(), fc.nat(3), fc.boolean()), { minLength: 30, maxLength: 60 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(entry, { minLength: 4, maxLength: 4 }), walk, (history, moves) => {
       const known = new KnownStates(counter, history as never);
       const nodes = [createNode(counter.initial)];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { extendOrder, type IdentifiedEntry, type Order } from '../../../sim/linearizability/incremental.ts';
 import { checkLinearizability, formatViolation } from '../../../sim/linearizability/linearizability.ts';
@@ -216,9 +216,9 @@ const recorded: fc.Arbitrary<Event> = fc
 type Found = { readonly order: Order<number, Operation, Outcome> } | string;
 
 describe('against the obvious checker', () => {
-  test('both give the same answer for any small history', () => {
+  test('both give the same answer for any small history', async () => {
     let violated = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(recorded, { maxLength: 6 }), (history) => {
         const expected = isLinearizable(REGISTER, history);
         violated += expected ? 0 : 1;
@@ -229,9 +229,9 @@ describe('against the obvious checker', () => {
     expect(violated).toBeGreaterThan(100);
   });
 
-  test('a history that grows gets the same answer after each end', () => {
+  test('a history that grows gets the same answer after each end', async () => {
     let violated = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(recorded, { maxLength: 7 }), (history) => {
         const all = history.map((event, id) => ({ ...event, id }));
         const ends = [...new Set(all.flatMap(({ end }) => end ?? []))].sort((a, b) => a - b);
@@ -256,8 +256,8 @@ describe('against the obvious checker', () => {
     expect(violated).toBeGreaterThan(100);
   });
 
-  test('no order explains the core, and each operation of the core is necessary', () => {
-    fc.assert(
+  test('no order explains the core, and each operation of the core is necessary', async () => {
+    await fc.assert(
       fc.property(fc.array(recorded, { minLength: 2, maxLength: 6 }), (history) => {
         const found = checkLinearizability(REGISTER, history);
         if (found.kind !== 'violated') return;
@@ -272,8 +272,8 @@ describe('against the obvious checker', () => {
     );
   });
 
-  test('the returned order respects time and explains every outcome', () => {
-    fc.assert(
+  test('the returned order respects time and explains every outcome', async () => {
+    await fc.assert(
       fc.property(fc.array(recorded, { maxLength: 8 }), (history) => {
         const found = checkLinearizability(REGISTER, history);
         if (found.kind !== 'linearizable') return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { indices } from '../../../sim/base/collections.ts';
 import type { IdentifiedEntry } from '../../../sim/linearizability/incremental.ts';
 import type { SequentialModel } from '../../../sim/linearizability/model.ts';

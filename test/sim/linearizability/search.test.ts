@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../../sim/base/collections.ts';
 import { checkLinearizability, formatViolation } from '../../../sim/linearizability/linearizability.ts';
@@ -15,11 +15,11 @@ import {
 } from './register.ts';
 
 describe('the search', () => {
-  test('finds a valid order for each part, or a core that is violated by itself, with guesses and narrowings', () => {
+  test('finds a valid order for each part, or a core that is violated by itself, with guesses and narrowings', async () => {
     const ofValue = (wanted: number) => (history: History<Operation, Outcome>) =>
       history.filter(({ operation }) => operation.kind !== 'read' || operation.value === wanted);
     const model = register({ narrowings: () => [0, 1, 2].map(ofValue) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(anyHistory(['a']), anyHistory(['a', 'b'])), (history) => {
         const found = checkLinearizability(model, history);
         const withoutGuesses = history.map((each) => ({ ...each, guess: null }));

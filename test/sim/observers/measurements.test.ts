@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Engine } from '../../../sim/engine/engine.ts';
 import { Simulation } from '../../../sim/index.ts';
@@ -6,8 +6,8 @@ import { anyParts, randomPlan } from '../../support/engine/random-plans.ts';
 import { planFor, withProperty } from '../../support/engine/scripted-runs.ts';
 import { runs } from '../../support/long.ts';
 
-test('a run is the same with all observers and with none', () => {
-  fc.assert(
+test('a run is the same with all observers and with none', async () => {
+  await fc.assert(
     fc.property(anyParts, (parts) => {
       const plan = randomPlan(parts);
       const observed = new Simulation(plan, { observer: {}, recoveries: true });

@@ -1,7 +1,7 @@
 /** The results of `exp`, `ln`, `erfc` and `gamma` decide the order of events: each bit is pinned. */
 
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { erfc, exp, gamma, ln, studentT95 } from '../../../sim/random/exact.ts';
 import { Stream } from '../../../sim/random/stream.ts';
@@ -126,8 +126,8 @@ describe('the laws of these functions hold, but for rounding', () => {
     ['ln(x²) = 2 ln x', between(1e-150, 1e150), (x: number) => near(ln(x * x), 2 * ln(x), 1e-15)],
     ['erfc(x) + erfc(−x) = 2', between(-30, 30), (x: number) => near(erfc(x) + erfc(-x), 2, 1e-15)],
     ['Γ(x + 1) = x · Γ(x)', between(1, 170), (x: number) => near(gamma(x + 1) / gamma(x), x, 1e-13)],
-  ] as const)('%s', (_, argument, holds) => {
-    fc.assert(fc.property(argument, holds), { seed: 12, numRuns: runs(2_000) });
+  ] as const)('%s', async (_, argument, holds) => {
+    await fc.assert(fc.property(argument, holds), { seed: 12, numRuns: runs(2_000) });
   });
 });
 
@@ -165,8 +165,8 @@ describe('an exact function', () => {
     ['ln near 1', ln, Math.log, sized(-26, -6).map((x) => 1 + x)],
     ['ln between two formulas', ln, Math.log, around(...[0.5, 1, 2, 8].flatMap((k) => significands.map((x) => k * x)))],
     ['ln of subnormal numbers', ln, Math.log, sized(-1_030, -1_018).map(Math.abs)],
-  ])('agrees with that of JavaScript, but for rounding: %s', (_, ours, theirs, argument) => {
-    fc.assert(
+  ])('agrees with that of JavaScript, but for rounding: %s', async (_, ours, theirs, argument) => {
+    await fc.assert(
       fc.property(argument, (x) => Math.abs(ours(x) - theirs(x)) <= 2 * Number.EPSILON * Math.abs(theirs(x))),
       { numRuns: 500 },
     );
@@ -175,8 +175,9 @@ describe('an exact function', () => {
   test.each([
     ['erfc', erfc, [0.25, 0.84375, 1.25, 2.857142857142857].flatMap((x) => [x, -x])],
     ['gamma', gamma, [2, 3, 4]],
-  ])('has no jump where its formula changes: %s', (_, of, limits) => {
-    for (const limit of limits) fc.assert(fc.property(around(limit), (x) => Math.abs(of(x) / of(limit) - 1) < 1e-13));
+  ])('has no jump where its formula changes: %s', async (_, of, limits) => {
+    for (const limit of limits)
+      await fc.assert(fc.property(around(limit), (x) => Math.abs(of(x) / of(limit) - 1) < 1e-13));
   });
 
   test('has Student’s quantiles that fall with each degree of freedom', () => {

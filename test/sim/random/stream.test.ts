@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import seedrandom from 'seedrandom';
 import { describe, expect, test } from 'vitest';
 import { Stream } from '../../../sim/random/stream.ts';
@@ -13,8 +13,8 @@ const seed = fc.integer({ min: 0, max: Number.MAX_SAFE_INTEGER });
 const draws = (stream: Stream, count: number): number[] => Array.from({ length: count }, () => stream.double());
 
 describe('a stream', () => {
-  test('draws what seedrandom’s tychei draws', () => {
-    fc.assert(
+  test('draws what seedrandom’s tychei draws', async () => {
+    await fc.assert(
       fc.property(seed, (value) => {
         const theirs = reference(value);
         const ours = new Stream(value);

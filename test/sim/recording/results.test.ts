@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ResultChecksum, type ResultFields } from '../../../sim/recording/results.ts';
 
@@ -40,10 +40,10 @@ test.each([
   expect(isSame([before], [now])).toBe(false);
 });
 
-test('any results equal themselves, although the list of fields grows while they are recorded', () => {
+test('any results equal themselves, although the list of fields grows while they are recorded', async () => {
   const key = fc.oneof(fc.constantFrom('a', 'b', '*', 'a.b', 'kind', '__proto__'), fc.string());
   const outcome = fc.record({ value: fc.anything({ key, maxDepth: 3 }) });
-  fc.assert(fc.property(fc.array(outcome), (all) => isSame(all, all)));
+  await fc.assert(fc.property(fc.array(outcome), (all) => isSame(all, all)));
 });
 
 test('a large map does not make a large list of fields', () => {

@@ -38,7 +38,7 @@ test.each([
   const listSuccessors = () =>
     Array.from({ length: 8 }, (_, each) => run.world.process(each).state.successors[0]?.address).join();
   run.runUntil(5 * SECOND);
-  for (const before = listSuccessors(); listSuccessors() === before; ) run.step();
+  for (const before = listSuccessors(); listSuccessors() === before;) run.step();
   const changedUs = run.nowUs;
   run.run();
   expect(listIncidents(run).incidents[0].detectedUs).toBe(isDetected ? changedUs : null);

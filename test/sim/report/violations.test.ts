@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Action, Simulation } from '../../../sim/index.ts';
 import { reportOf } from '../../../sim/report/report.ts';
@@ -104,7 +104,7 @@ describe('the message and the states of a violation', () => {
           faults: [${faults}], expect: [${requirements.map((each) => `indexes accurate: ${each}`)}] }`,
     );
 
-  test('are those of a run that stops at its time', () => {
+  test('are those of a run that stops at its time', async () => {
     let changedLater = 0;
     const property = fc.property(fc.noBias(scenario), (text) => {
       const { plan } = loadText(text);
@@ -122,7 +122,7 @@ describe('the message and the states of a violation', () => {
         if (check(whole.world, whole.judged)?.message !== message) changedLater++;
       }
     });
-    fc.assert(property, { numRuns: runs(150) });
+    await fc.assert(property, { numRuns: runs(150) });
     expect(changedLater).toBeGreaterThan(5);
   });
 });

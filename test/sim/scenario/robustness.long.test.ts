@@ -1,6 +1,6 @@
 /** Whatever stands in the file, loading ends soon, with a plan or with located problems, and never throws. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatProblems, type LoadResult, loadScenario } from '../../../sim/scenario/load.ts';
 import { isFull } from '../../support/long.ts';
@@ -79,7 +79,7 @@ describe('at random', () => {
     expect(load(good).ok).toBe(true);
   });
 
-  test('a character removed, added, or changed', () => {
+  test('a character removed, added, or changed', async () => {
     const edit = fc.record({
       at: fc.nat(good.length),
       length: fc.nat(3),
@@ -110,7 +110,7 @@ describe('at random', () => {
         fc.string({ maxLength: 3 }),
       ),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 3 }), (edits) => {
         let text = good;
         for (const { at, length, put } of edits) text = text.slice(0, at) + put + text.slice(at + length);
@@ -120,9 +120,9 @@ describe('at random', () => {
     );
   });
 
-  test('a line removed, repeated, or moved', () => {
+  test('a line removed, repeated, or moved', async () => {
     const lines = good.split('\n');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(lines.length - 1), fc.nat(lines.length - 1), fc.nat(2), (from, to, copies) => {
         const rest = lines.toSpliced(from, 1);
         load(rest.toSpliced(to, 0, ...Array(copies).fill(lines[from])).join('\n'));
@@ -131,10 +131,10 @@ describe('at random', () => {
     );
   });
 
-  test('any value under any key', () => {
+  test('any value under any key', async () => {
     const keys = Object.keys(wholeScenario);
     const json = fc.jsonValue({ maxDepth: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...keys), json, (key, value) => {
         load(yamlOf({ ...wholeScenario, [key]: value }));
       }),
@@ -142,7 +142,7 @@ describe('at random', () => {
     );
   });
 
-  test('any value in place of any part', () => {
+  test('any value in place of any part', async () => {
     const words = fc.constantFrom<unknown>(
       null,
       0,
@@ -161,7 +161,7 @@ describe('at random', () => {
       'any 9',
       { nodes: 'rest' },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.nat(20), { maxLength: 5 }),
         fc.oneof(words, fc.jsonValue({ maxDepth: 2 })),
@@ -173,8 +173,8 @@ describe('at random', () => {
     );
   });
 
-  test('any text', () => {
-    fc.assert(
+  test('any text', async () => {
+    await fc.assert(
       fc.property(
         fc.string({
           maxLength: 200,

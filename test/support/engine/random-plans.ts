@@ -2,7 +2,7 @@
  * Plans of `randomSystem` with every kind of network, fault, churn and workload, and the optional
  * parts of the contract. Most times are multiples of 25 ms, so that many things happen at the same instant.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   type Action,
   type Plan,

@@ -2,7 +2,7 @@
 // users write most often: default settings, a constant latency, and several actions at one instant.
 // Those are also the conditions in which no chance breaks a symmetry.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Settings } from './scenarios.ts';
 
 const merge = (parts: readonly Settings[]): Settings => Object.assign({}, ...parts);

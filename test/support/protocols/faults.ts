@@ -1,7 +1,7 @@
 // Generates faults. Each is an object with the keys of an entry under `faults:` in a scenario file,
 // such as `{ at: '3s', pause: { nodes: 'n1', for: '2s' } }`.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** A fault or an operation without its time: `{ crash: 'n1' }`. */
 export type Action = Readonly<Record<string, unknown>>;

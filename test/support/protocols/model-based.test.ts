@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { chord } from '../../../protocols/chord/index.ts';
@@ -24,14 +24,14 @@ const LOOKUPS = {
 
 const ignore = () => {};
 
-test('a guarantee that holds passes', () => {
-  expect(() => checkGuarantee(LOOKUPS, ignore)).not.toThrow();
+test('a guarantee that holds passes', async () => {
+  await expect(checkGuarantee(LOOKUPS, ignore)).resolves.toBeInstanceOf(Set);
 });
 
-test('a counterexample is shrunk, and saved as a scenario file', () => {
+test('a counterexample is shrunk, and saved as a scenario file', async () => {
   const files: string[] = [];
   const tooManyKeys = { ...LOOKUPS, cases: fc.noBias(fc.integer({ min: 35, max: 63 })) };
-  expect(() => checkGuarantee(tooManyKeys, (file) => files.push(file))).toThrow('Save this as failure.yaml');
+  await expect(checkGuarantee(tooManyKeys, (file) => files.push(file))).rejects.toThrow('Save this as failure.yaml');
   expect(files.map((file) => parse(file))).toEqual([{ system: 'chord', ...lookupOf(41) }]);
 });
 
@@ -41,6 +41,6 @@ test.each([
   ['misses a situation', { sometimes: ['a crash'] }, 'no case reached "a crash"'],
   ['cannot tell the variants apart', { describedMayPass: undefined }, 'some case with "variant: described"'],
   ['allows no value', { check: ({ calls: [lookup] }) => expectOneOf(lookup, 40, []) }, 'failure.yaml'],
-])('a guarantee fails if it %s', (_, change, message) => {
-  expect(() => checkGuarantee({ ...LOOKUPS, ...change }, ignore)).toThrow(message);
+])('a guarantee fails if it %s', async (_, change, message) => {
+  await expect(checkGuarantee({ ...LOOKUPS, ...change }, ignore)).rejects.toThrow(message);
 });

@@ -1,6 +1,6 @@
 /** Pictures in a terminal, of fixed scenes and of toy systems. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { register } from '../../../docs/examples/register.ts';
 import type { ShownScene } from '../../../player/picture/scene.ts';
@@ -78,9 +78,9 @@ it('draws five servers with their logs at 80 × 24', async () => {
   await expectFrame(draw(scene, { columns: 49, rows: 19 }), 'logs');
 });
 
-it('fills any size with any scene', () => {
+it('fills any size with any scene', async () => {
   const anySize = fc.record({ columns: fc.integer({ min: 1, max: 200 }), rows: fc.integer({ min: 1, max: 60 }) });
-  fc.assert(
+  await fc.assert(
     fc.property(anyScene, anySize, (scene, size) => {
       const picture = draw(scene, size);
       expect(picture).toMatchObject(size);

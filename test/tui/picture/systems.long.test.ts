@@ -1,5 +1,5 @@
 /** What a reader must see in the pictures of the shipped systems. No frame is pinned here. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { widthOf } from '../../../tui/screen/width.ts';
 import { runs } from '../../support/long.ts';
@@ -61,10 +61,10 @@ const BUSY: Readonly<Record<string, (nodes: number) => string>> = {
 };
 
 describe.each(Object.keys(BUSY))('%s', (system) => {
-  it('fills any size at any moment, and names the selected process', () => {
+  it('fills any size at any moment, and names the selected process', async () => {
     const all = [3, 30, 130].map((nodes) => openScenario(BUSY[system](nodes)));
     const sizes = fc.record({ columns: fc.integer({ min: 1, max: 200 }), rows: fc.integer({ min: 1, max: 60 }) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(0, 1, 2), fc.nat(400), sizes, fc.nat(2), (which, steps, size, peer) => {
         const { session, picture, view } = all[which];
         session.player.forward(Infinity, steps);

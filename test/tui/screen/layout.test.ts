@@ -1,5 +1,5 @@
 /** Which panels the detailed screen has, and which ones `tab` visits. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ViewModel } from '../../../player/view/view-model.ts';
 import type { Ui } from '../../../tui/model/ui.ts';
@@ -69,8 +69,8 @@ test.each<[string, number, Partial<Ui>, object, string]>([
   expect(columns.map(({ panels }) => panels.map(({ name }) => name).join(' over ')).join(' | ')).toBe(names);
 });
 
-test('from 80 × 24 on, the picture has at least half of the screen without the tab bar', () => {
-  fc.assert(
+test('from 80 × 24 on, the picture has at least half of the screen without the tab bar', async () => {
+  await fc.assert(
     fc.property(sizesFrom(80, 24), fc.constantFrom(null, 0), (size, selected) => {
       const [{ name, width, rows }] = panelsOf(size, { selected });
       expect(name).toBe('picture');
@@ -79,8 +79,8 @@ test('from 80 × 24 on, the picture has at least half of the screen without the 
   );
 });
 
-test('a description of any length is shown, and takes no room from the picture', () => {
-  fc.assert(
+test('a description of any length is shown, and takes no room from the picture', async () => {
+  await fc.assert(
     fc.property(sizesFrom(80, 24), fc.integer({ min: 1, max: 250 }), (size, words) => {
       const [picture, ...others] = panelsOf(size, { introduces: true }, words);
       expect(picture).toEqual(panelsOf(size, {}, words)[0]);
@@ -107,8 +107,8 @@ test.each([
   expect(findCorners()).toEqual(before);
 });
 
-test('each panel that tab visits is shown, and the log has room for its lines', () => {
-  fc.assert(
+test('each panel that tab visits is shown, and the log has room for its lines', async () => {
+  await fc.assert(
     fc.property(sizesFrom(60, 12), fc.constantFrom(null, 0), (size, selected) => {
       for (const focus of focusOrder(size, uiOf(size, { selected }))) {
         const panel = panelsOf(size, { selected, focus, showsFocus: true }).find(({ name }) => name === focus);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { renderToString, Text } from 'ink';
 import { createElement } from 'react';
 import { describe, expect, it } from 'vitest';
@@ -29,11 +29,11 @@ function fits(row: string, columns: number): boolean {
 }
 
 describe('a surface', () => {
-  it('is never wider than it is, whatever is written wherever', () => {
+  it('is never wider than it is, whatever is written wherever', async () => {
     const writes = fc.array(fc.tuple(fc.integer({ min: -10, max: 30 }), fc.integer({ min: -2, max: 6 }), anyText), {
       maxLength: 12,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(writes, (all) => {
         const surface = new Surface({ columns: 20, rows: 4 });
         for (const [x, y, text] of all) surface.text(x, y, text, bold(style('warn')));

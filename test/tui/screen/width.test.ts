@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import stringWidth from 'string-width';
 import { describe, expect, it } from 'vitest';
 import { clip, clipAmong, clipStart, isNarrow, pad, widthOf, wrap, wrapWithin } from '../../../tui/screen/width.ts';
@@ -30,8 +30,8 @@ describe('the width of a text', () => {
     expect(widthOf(text)).toBe(columns);
   });
 
-  it('is what is left of a text that is cut, and never more than asked for', () => {
-    fc.assert(
+  it('is what is left of a text that is cut, and never more than asked for', async () => {
+    await fc.assert(
       fc.property(anyText, fc.nat(24), (text, columns) => {
         const cut = clip(text, columns);
         expect(widthOf(cut)).toBeLessThanOrEqual(columns);

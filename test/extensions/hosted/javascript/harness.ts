@@ -16,7 +16,7 @@ export function runProgram(program: Program | string, inputs: readonly string[] 
   const process = (typeof program === 'string' ? loadScript(program) : program).start({ name: 'n1', seed });
   const transcript: Transcript = { lines: [], log: [], exit: null, nowUs: 0 };
   const waiting = [...inputs];
-  for (let atUs: number | null = 0; atUs !== null && atUs <= 60e6 && transcript.exit === null; ) {
+  for (let atUs: number | null = 0; atUs !== null && atUs <= 60e6 && transcript.exit === null;) {
     const { lines, log, exit, wakeUs } = process.step(atUs, waiting.shift() ?? null);
     transcript.lines.push(...lines);
     transcript.log.push(...log);

@@ -1,7 +1,7 @@
 // The module loader of a realm, with the real Node as its oracle.
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { loadScript } from '../../../../extensions/hosted/javascript/index.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
@@ -19,12 +19,12 @@ test.each([...evaluateInNode(root, { ...PORTABLE_FORMS, ...REALM_FORMS })])(
   },
 );
 
-test('random graphs with cycles and top-level await run in the order of Node', () => {
+test('random graphs with cycles and top-level await run in the order of Node', async () => {
   const module = fc.record({
     imports: fc.shuffledSubarray([...'abcdef'], { minLength: 1, maxLength: 3 }),
     awaits: fc.nat(2),
   });
-  const graphs = fc.sample(fc.array(module, { minLength: 6, maxLength: 6 }), { seed: 1, numRuns: 40 });
+  const graphs = await fc.sample(fc.array(module, { minLength: 6, maxLength: 6 }), { seed: 1, numRuns: 40 });
   const toText = ({ imports, awaits }, i: number) =>
     `${imports.map((name) => `import './${name}.mjs';`).join('')} log.push(${i});
      ${`await 0; log.push(${i});`.repeat(awaits)} export { log as result }`;

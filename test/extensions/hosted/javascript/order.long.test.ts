@@ -1,5 +1,5 @@
 // Random asynchronous programs run their callbacks in the same order in a realm as in the real Node.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeProgram } from '../../../support/cli/write-program.ts';
@@ -68,8 +68,8 @@ process.on('unhandledRejection', (call) => call());
   }
 })();`;
 
-test('callbacks, promises and unhandled rejections come in the order of the real Node', () => {
-  const programs = fc.sample(fc.tuple(fc.constantFrom(...KINDS), tasks(4)), runs(600));
+test('callbacks, promises and unhandled rejections come in the order of the real Node', async () => {
+  const programs = await fc.sample(fc.tuple(fc.constantFrom(...KINDS), tasks(4)), { numRuns: runs(600) });
   const sources = programs.map(([kind, list]) => `[${kind}, (later, cancel, log) => {\n${writeTasks(list, '')}\n}]`);
   const file = writeProgram(root, { 'programs.cjs': `const programs = [${sources.join(',\n')}];${RUNNER}` });
   const [expected, { lines }] = [runInNode(file), runProgram(file)];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Pacer } from '../../../../extensions/hosted/real-time/pacer.ts';
 import { test as property } from '../../../support/property.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { selectPoints } from '../../../../extensions/study/cli/panel.ts';
 import { test } from '../../../support/property.ts';

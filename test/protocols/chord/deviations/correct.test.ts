@@ -1,9 +1,10 @@
 // The corrected protocol under random joins, failures that the environment may allow, and stabilizations, one atomic
 // step at a time.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isFull, runs } from '../../../support/long.ts';
+import { checkProperty } from '../../../support/property.ts';
 import { Ring } from '../ring.ts';
 
 const KEPT = [
@@ -97,8 +98,8 @@ function play(
 }
 
 describe('the corrected protocol', () => {
-  test('keeps its inductive invariant after every step, and becomes ideal when nothing more happens', () => {
-    fc.assert(
+  test('keeps its inductive invariant after every step, and becomes ideal when nothing more happens', async () => {
+    await fc.assert(
       fc.property(history, (given) => {
         const ring = play(given, 'correct');
         // Each round corrects at least one more place of the lists, and moves each newcomer one place nearer.
@@ -118,8 +119,8 @@ describe('the corrected protocol', () => {
     ['joinsWithList', false, 'a joiner knows one successor only'],
   ])(
     'does not with %s: %s, %s',
-    (trait, value) => {
-      const outcome = fc.check(
+    async (trait, value) => {
+      const outcome = await checkProperty(
         fc.property(history, (given) => {
           play(given, 'correct', { [trait]: value as boolean });
         }),
@@ -146,8 +147,8 @@ test('without rectify a dead predecessor stays, and the ring never becomes ideal
   expect(twin.violation('ideal pointers')).toBe('20: its predecessor is 12, it should be 3');
 });
 
-test('the original protocol does not keep the invariant', () => {
-  const outcome = fc.check(
+test('the original protocol does not keep the invariant', async () => {
+  const outcome = await checkProperty(
     fc.property(history, (given) => {
       play(given, 'paper');
     }),

@@ -61,7 +61,7 @@ const scenarios = fc
     workload: [{ upload: { rate: 3/s, items: ${items} } }, { upload: { rate: 10/min, file: twin, key: 9 } }, { upload: { rate: 10/min, file: twin, key: 10 } }]`,
   );
 
-test('the checks name the same files as a full scan, with churn, overwrites and going back in time', () => {
+test('the checks name the same files as a full scan, with churn, overwrites and going back in time', async () => {
   const seen = new Set<string>();
   const agrees = fc.property(scenarios, travels, (scenario, moves) => {
     const simulation = start(scenario);
@@ -73,7 +73,7 @@ test('the checks name the same files as a full scan, with churn, overwrites and 
     });
   });
   // Shrinking a walk would take a minute.
-  fc.assert(agrees, { numRuns: 15, endOnFailure: true });
+  await fc.assert(agrees, { numRuns: 15, endOnFailure: true });
   expect([...seen].sort()).toEqual(['in place', 'many lost', 'misplaced', 'overwritten']);
 });
 

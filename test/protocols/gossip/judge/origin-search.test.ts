@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { entriesOf, remove, set, type Trie } from '../../../../protocols/common/trie.ts';
 import { gossip } from '../../../../protocols/gossip/index.ts';
@@ -11,7 +11,7 @@ import { planFrom } from '../../../support/protocols/scenarios.ts';
 const withTime = (ownIndex: number): OriginHistory => ({ ...EMPTY_HISTORY, ownIndex });
 const timeOf = ({ ownIndex }: OriginHistory, live: number) => ownIndex + live;
 
-test('a search finds what a loop over all origins finds, also after going back to earlier states', () => {
+test('a search finds what a loop over all origins finds, also after going back to earlier states', async () => {
   const step = fc.record({
     back: fc.nat(3),
     origin: fc.nat(20),
@@ -19,7 +19,7 @@ test('a search finds what a loop over all origins finds, also after going back t
     live: fc.constantFrom(0, 0, 0, 1),
     untilUs: fc.nat(9),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 40, maxLength: 80 }), (steps) => {
       const search = new OriginSearch(timeOf);
       const versions: Trie<OriginHistory>[] = [null];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Statement } from '../../../../protocols/news/database/statements.ts';
 import { scan, type Tables } from '../../../../protocols/news/database/tables.ts';
 import { news } from '../../../../protocols/news/index.ts';

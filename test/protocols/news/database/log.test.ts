@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   append,
@@ -17,8 +17,8 @@ import { draft, newTwin, smallConfig, statementOf } from './arbitraries.ts';
 import { config, entries, seed } from './fixture.ts';
 
 describe('the write-ahead log', () => {
-  test('always leads to the committed tables, however often it was cut', () => {
-    fc.assert(
+  test('always leads to the committed tables, however often it was cut', async () => {
+    await fc.assert(
       fc.property(
         fc.array(draft, { minLength: 1, maxLength: 120 }),
         fc.integer({ min: 1, max: 9 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { DatabaseState } from '../../../../protocols/news/state.ts';
 import { SECOND } from '../../../../sim/index.ts';
@@ -41,9 +41,9 @@ describe('a pair under faults', () => {
 
   test.runIf(isLong)(
     'never has two databases that acknowledge, and never loses or repeats anything, with random faults',
-    () => {
+    async () => {
       let takenOver = 0;
-      fc.assert(
+      await fc.assert(
         fc.property(
           fc.nat(),
           fc.uniqueArray(fc.constantFrom(...kinds), { minLength: 2, maxLength: 5 }),

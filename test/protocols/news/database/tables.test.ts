@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Statement } from '../../../../protocols/news/database/statements.ts';
 import {
@@ -58,8 +58,8 @@ const largeTable = fc
 const sorted = (map: Map<string, number>) => [...map].sort(([a], [b]) => (a < b ? -1 : 1));
 
 describe('a table', () => {
-  test('is a map with sorted keys', () => {
-    fc.assert(
+  test('is a map with sorted keys', async () => {
+    await fc.assert(
       fc.property(fc.array(command, { maxLength: 300 }), (commands) => {
         let table: Table<number> = EMPTY_TABLE;
         const map = new Map<string, number>();
@@ -83,8 +83,8 @@ describe('a table', () => {
     );
   });
 
-  test('finds the rows that another version has replaced or removed', () => {
-    fc.assert(
+  test('finds the rows that another version has replaced or removed', async () => {
+    await fc.assert(
       fc.property(largeTable, fc.array(command, { maxLength: 20 }), (before, then) => {
         const after = then.reduce(applied, before);
         const pairs = keysOf(before).map((name) => ({ old: get(before, name), now: get(after, name) }));
@@ -94,8 +94,8 @@ describe('a table', () => {
     );
   });
 
-  test('gives the last rows of a prefix', () => {
-    fc.assert(
+  test('gives the last rows of a prefix', async () => {
+    await fc.assert(
       fc.property(largeTable, fc.constantFrom('a|', 'b|', 'c|', 'x'), (table, prefix) => {
         const all = scan(table, prefix);
         for (let count = 1; count <= all.length + 1; count++)
@@ -105,8 +105,8 @@ describe('a table', () => {
     );
   });
 
-  test('ends a scan within a chunk of the rows that are enough', () => {
-    fc.assert(
+  test('ends a scan within a chunk of the rows that are enough', async () => {
+    await fc.assert(
       fc.property(largeTable, fc.integer({ min: 1, max: 70 }), (table, count) => {
         const found = scan(table, '', 'a|030', ({ length }) => length >= count);
         expect(found.slice(0, count)).toEqual(scan(table, '', 'a|030').slice(0, count));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { RequestKey, Statement, StatementResult } from '../../../../protocols/news/database/statements.ts';
 import { initialTables, scan, type Tables } from '../../../../protocols/news/database/tables.ts';
@@ -18,8 +18,8 @@ function plain(result: StatementResult): StatementResult {
 const byArea = (a: { area: string }, b: { area: string }) => (a.area < b.area ? -1 : 1);
 
 describe('the database and plain arrays', () => {
-  test('give the same answers to every sequence of statements, and end with the same rows', () => {
-    fc.assert(
+  test('give the same answers to every sequence of statements, and end with the same rows', async () => {
+    await fc.assert(
       fc.property(fc.array(draft, { maxLength: 120 }), (script) => {
         let tables = deepFreeze(initialTables(CONFIG));
         const twin = newTwin(tables);

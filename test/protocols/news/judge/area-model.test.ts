@@ -1,6 +1,6 @@
 /** The sequential specification of an area. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { entriesOf } from '../../../../protocols/common/trie.ts';
 import type { Statement, StatementResult } from '../../../../protocols/news/database/statements.ts';
@@ -158,8 +158,8 @@ describe('the model', () => {
 });
 
 describe('the model of one area', () => {
-  test('explains all answers of the database', () => {
-    fc.assert(
+  test('explains all answers of the database', async () => {
+    await fc.assert(
       fc.property(
         fc.array(draft, { maxLength: 100 }),
         fc.option(fc.integer({ min: 1, max: 3 })),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   appendId,
@@ -18,8 +18,8 @@ function applyChanges({ added, removed }: { added: number[]; removed: number[] }
   return { set, list: added.filter((id) => !removed.includes(id)) };
 }
 
-test('a set of ids lists what a sorted array lists', () => {
-  fc.assert(
+test('a set of ids lists what a sorted array lists', async () => {
+  await fc.assert(
     fc.property(changes(30), fc.nat(30), fc.nat(12), (made, floor, limit) => {
       const { set, list } = applyChanges(made);
       expect(listLowest(set, floor, limit)).toEqual(list.filter((id) => id > floor).slice(0, limit));
@@ -28,8 +28,8 @@ test('a set of ids lists what a sorted array lists', () => {
   );
 });
 
-test('two sets have the same number if and only if they have the same ids', () => {
-  fc.assert(
+test('two sets have the same number if and only if they have the same ids', async () => {
+  await fc.assert(
     fc.property(fc.array(changes(6), { minLength: 10, maxLength: 20 }), (all) => {
       const numberOf = createNumbering();
       const made = all.map(applyChanges);

@@ -1,6 +1,6 @@
 /** Each flaw of the service as it was described: once shown, and under many seeds, faults and loads never seen when fixed. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MILLISECOND, type PlanParts, SECOND } from '../../../../sim/index.ts';
 import { eachNth, isLong, runs } from '../../../support/long.ts';
@@ -259,9 +259,9 @@ describe('hardened, under many seeds, faults and loads', () => {
     'user2',
   ] as const;
 
-  test.runIf(isLong)('no property is ever broken', () => {
+  test.runIf(isLong)('no property is ever broken', async () => {
     const tallies = { retried: 0, failovers: 0, checked: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.record({
           seed: fc.nat(),

@@ -147,7 +147,7 @@ describe('the picture', () => {
   });
 });
 
-describe('the picture', () => {
+describe('the picture of a run', () => {
   test.runIf(isLong)('shows assignments, replicas and the latest news', () => {
     const simulation = new Simulation(
       planOf(news, {

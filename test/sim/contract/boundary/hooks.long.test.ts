@@ -1,7 +1,7 @@
 /** The compiler lists the functions of the contract, so a new one fails here until the boundary has a rule for it. */
 import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { API, SignatureKind, TypeFlags } from 'typescript/unstable/sync';
+import { API, SignatureKind, TypeFlags } from 'typescript/sync';
 import { expect, test } from 'vitest';
 import { guardSystem } from '../../../../sim/contract/boundary/system.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
@@ -35,7 +35,7 @@ function listHooksOfContract() {
   writeFileSync(config, JSON.stringify({ compilerOptions, files: [file] }));
   const api = new API({ cwd: folder });
   try {
-    const [{ checker, program }] = api.updateSnapshot({ openProjects: [config] }).getProjects();
+    const [{ checker, program }] = api.createSnapshot({ openProjects: [config] }).getProjects();
     const [system] = checker.getExportsOfModule(checker.getSymbolAtLocation(program.getSourceFile(file)));
     return listHooks(checker.getTypeOfSymbol(system), checker);
   } finally {

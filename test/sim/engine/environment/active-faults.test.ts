@@ -1,5 +1,5 @@
 /** Overlapping faults compose, and each ends only its own effect. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Engine } from '../../../../sim/engine/engine.ts';
 import { FAULTS } from '../../../../sim/faults/kinds.ts';
@@ -82,7 +82,7 @@ describe.each(KINDS)('after the end of a fault %s', (kind) => {
   const others = KINDS.filter((other) => !(isCrash(kind) && other === 'pause'));
   const second = fc.integer({ min: 1, max: 9 });
 
-  test.each(others)('an overlapping %s acts as it would alone, until its own end', (otherKind) => {
+  test.each(others)('an overlapping %s acts as it would alone, until its own end', async (otherKind) => {
     const drawn = fc.record({
       entry: LASTING[kind],
       otherEntry: LASTING[otherKind],
@@ -90,7 +90,7 @@ describe.each(KINDS)('after the end of a fault %s', (kind) => {
       otherFromS: second,
       otherUntilS: fc.constantFrom(20, null),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(drawn, ({ entry, otherEntry, fromS, otherFromS, otherUntilS }) => {
         const other = lasting(otherKind, otherEntry, otherFromS, otherUntilS);
         const both = planWith([lasting(kind, entry, fromS, 10), other]);

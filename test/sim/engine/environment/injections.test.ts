@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../../../sim/index.ts';
 import type { PlanParts } from '../../../../sim/scenario/plan-of.ts';
@@ -18,8 +18,8 @@ describe('injections', () => {
     action: anyAction,
   });
 
-  test('by hand give the same run as a plan that contains them', () => {
-    fc.assert(
+  test('by hand give the same run as a plan that contains them', async () => {
+    await fc.assert(
       fc.property(anyParts, fc.array(moment, { minLength: 1, maxLength: 5 }), (parts, moments) => {
         const live = fresh({ ...parts, actions: [] });
         for (const { aheadUs, events, action } of moments) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { pickAmong } from '../../../../sim/engine/environment/sampling.ts';
 import {
@@ -213,9 +213,9 @@ test('a single address is drawn as often as several are, so that later draws do 
   expect(one).toEqual(several);
 });
 
-test('a wanted address is picked whenever there is one, however few are wanted', () => {
+test('a wanted address is picked whenever there is one, however few are wanted', async () => {
   const addresses = fc.array(fc.nat(50), { maxLength: 40, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(addresses, addresses, fc.nat(50), fc.nat(), (first, more, wanted, seed) => {
       const picked = pickAmong(first, new Stream(seed), (address) => address === wanted, more);
       expect(picked).toBe([...first, ...more].includes(wanted) ? wanted : null);

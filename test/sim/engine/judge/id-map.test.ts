@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { IdMap } from '../../../../sim/engine/judge/id-map.ts';
 
-test('a map by id has what a Map has, however long its items stay', () => {
+test('a map by id has what a Map has, however long its items stay', async () => {
   const ages = fc.array(fc.oneof(fc.nat(3), fc.nat(200)), { minLength: 300, maxLength: 600 });
-  fc.assert(
+  await fc.assert(
     fc.property(ages, (all) => {
       const [ours, plain] = [new IdMap<{ id: number }>(), new Map<number, { id: number }>()];
       for (const [id, age] of all.entries()) {

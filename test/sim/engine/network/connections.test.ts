@@ -1,5 +1,5 @@
 /** Connections under faults. The links have 8 Mbit/s and 10 ms, so 10 MB and a handshake take 10.04 s. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Engine } from '../../../../sim/engine/engine.ts';
 import { REPLY, REQUEST } from '../../../../sim/engine/event-kind.ts';
@@ -176,21 +176,21 @@ describe('several messages on one connection, with loss, reordering and a cut', 
     return { written, received: stream.received, dropped: counters.dropped };
   }
 
-  test('arrive once and in order, in both directions', () => {
+  test('arrive once and in order, in both directions', async () => {
     const property = fc.property(fc.nat(), anyWrites, (seed, writes) => {
       const { written, received } = play(seed, writes, false);
       expect(received).toEqual(written);
     });
-    fc.assert(property, { numRuns: runs(300) });
+    await fc.assert(property, { numRuns: runs(300) });
   });
 
-  test('arrive without a gap, or are dropped, if the client closes', () => {
+  test('arrive without a gap, or are dropped, if the client closes', async () => {
     const property = fc.property(fc.nat(), anyWrites, (seed, writes) => {
       const { written, received, dropped } = play(seed, writes, true);
       for (const stage of [REQUEST, REPLY])
         expect(received[stage]).toEqual(written[stage].slice(0, received[stage].length));
       expect(received[REQUEST].length + received[REPLY].length + dropped).toBe(writes.length);
     });
-    fc.assert(property, { numRuns: runs(300) });
+    await fc.assert(property, { numRuns: runs(300) });
   });
 });

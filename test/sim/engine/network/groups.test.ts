@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Groups } from '../../../../sim/engine/network/groups.ts';
 
@@ -11,8 +11,8 @@ const command = fc.record({
   which: fc.nat(),
 });
 
-test('groups agree with a list of their joins, also from checkpoints', () => {
-  fc.assert(
+test('groups agree with a list of their joins, also from checkpoints', async () => {
+  await fc.assert(
     fc.property(fc.array(command, { minLength: 30, maxLength: 40 }), (commands) => {
       const groups = new Groups();
       let joins = [];

@@ -142,7 +142,7 @@ export function runReference(setup: Setup, given: readonly Flow[], durationMs: n
       flows.filter(({ startMs, endMs, isAborted }) => startMs <= ms && endMs === null && !isAborted);
     for (const flow of current()) applyFaults(setup, flow, ms);
     // A flow that ends within the step leaves the rest of the step to the others.
-    for (let restMs = 1; restMs > 0; ) {
+    for (let restMs = 1; restMs > 0;) {
       const moving = current().filter(({ stall }) => stall === null);
       const rates = fillLinks(setup, moving, ms);
       const goodput = (flow: Flow) =>

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Simulation } from '../../../../sim/index.ts';
 import { loadText } from '../../../support/load-text.ts';
@@ -17,16 +17,19 @@ function listIssuers(selectors: string[], more = {}, operations = ['publish', 'w
   return run({ workload, ...more }).history.map(({ issuer }) => issuer);
 }
 
-test('shares partition the nodes among workloads', () => {
+test('shares partition the nodes among workloads', async () => {
   const share = fc.integer({ min: 15, max: 40 });
   const holds = (seed, nodes, first, second, hasRest, isMixed) => {
     const selectors = [`any ${first}%`, hasRest ? 'rest' : `any ${100 - first - second}%`, `any ${second}%`];
     const issuers = listIssuers(selectors, { seed, nodes }, isMixed ? undefined : selectors.map(() => 'whoHas'));
     expect(issuers.sort((a, b) => a - b)).toEqual([...Array(nodes).keys()]);
   };
-  fc.assert(fc.property(fc.nat(), fc.integer({ min: 7, max: 20 }), share, share, fc.boolean(), fc.boolean(), holds), {
-    numRuns: 20,
-  });
+  await fc.assert(
+    fc.property(fc.nat(), fc.integer({ min: 7, max: 20 }), share, share, fc.boolean(), fc.boolean(), holds),
+    {
+      numRuns: 20,
+    },
+  );
 });
 
 test('shares of more than 100% keep their sizes', () => {

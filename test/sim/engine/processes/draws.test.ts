@@ -1,5 +1,5 @@
 /** Selectors against a plain model of sets, and in each place of a scenario that has them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { indices, sumOf } from '../../../../sim/base/collections.ts';
 import type { Engine } from '../../../../sim/engine/engine.ts';
@@ -46,9 +46,9 @@ function select(sides: readonly unknown[], seed = 1, { members } = engine): numb
 const pools = fc.constantFrom(...Object.keys(SETS));
 const names = pools.filter((name) => name !== 'all');
 
-test('draws are live members of their sets, disjoint, and complete if there are enough; `rest` has the others', () => {
+test('draws are live members of their sets, disjoint, and complete if there are enough; `rest` has the others', async () => {
   const draws = fc.array(fc.tuple(fc.integer({ min: 1, max: 3 }), pools), { minLength: 1, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(names, draws, fc.nat(), (name, draws, seed) => {
       const candidates = draws.map(([, pool]) => minus(liveIn(pool), SETS[name]));
       fc.pre(candidates.every(({ length }) => length > 0));
@@ -69,8 +69,8 @@ test('draws are live members of their sets, disjoint, and complete if there are 
   );
 });
 
-test('a share is the nearest number of live members, and at least one', () => {
-  fc.assert(
+test('a share is the nearest number of live members, and at least one', async () => {
+  await fc.assert(
     fc.property(pools, fc.integer({ min: 1, max: 100 }), (pool, percent) => {
       const [drawn] = select([`any ${percent}% of ${pool}`]);
       expect(Math.abs(drawn.length - Math.max(1, (liveIn(pool).length * percent) / 100))).toBeLessThanOrEqual(0.5);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { HeldInputs } from '../../../../sim/engine/processes/held-inputs.ts';
 
@@ -8,8 +8,8 @@ const command = fc.record({
   id: fc.nat(1),
 });
 
-test('held inputs agree with a plain list', () => {
-  fc.assert(
+test('held inputs agree with a plain list', async () => {
+  await fc.assert(
     fc.property(fc.array(command, { maxLength: 30, size: 'max' }), (commands) => {
       let held = new HeldInputs();
       let list = [];

@@ -1,5 +1,5 @@
 /** The engine skips checks. It must still report what a check after every event would find. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { raft } from '../../../../docs/examples/famous/raft/raft.ts';
 import { systems } from '../../../../protocols/registry.ts';
@@ -64,25 +64,28 @@ function noticingTime(world: World, notice: () => void): World {
 }
 
 describe('the engine reports the violations that a check after every event finds', () => {
-  test.each<Style>(['strict', 'not strict', 'mutating', 'judge with a Map'])('in generated systems: %s', (style) => {
-    const properties = fc.array(anyProperty, { minLength: 20, maxLength: 20 });
-    fc.assert(
-      fc.property(anyParts, properties, fc.nat(60), (parts, properties, rewindAfter) => {
-        const plan = { ...randomPlan(parts), strict: style === 'strict' || style === 'judge with a Map' };
-        const run = new Simulation(watchingAll(plan, withStyle(plan.system, style, properties)));
-        const readsTime = new Set<string>();
-        compareAfterEachEvent(run, rewindAfter, readsTime);
-        // Only immutable states can go back to a checkpoint.
-        if (style === 'strict' || style === 'not strict') {
-          const checkpoint = run.snapshot();
-          compareAfterEachEvent(run, 30, readsTime);
-          run.restore(checkpoint);
-        }
-        compareAfterEachEvent(run, 200, readsTime);
-      }),
-      { numRuns: isFull ? 100 : 15 },
-    );
-  });
+  test.each<Style>(['strict', 'not strict', 'mutating', 'judge with a Map'])(
+    'in generated systems: %s',
+    async (style) => {
+      const properties = fc.array(anyProperty, { minLength: 20, maxLength: 20 });
+      await fc.assert(
+        fc.property(anyParts, properties, fc.nat(60), (parts, properties, rewindAfter) => {
+          const plan = { ...randomPlan(parts), strict: style === 'strict' || style === 'judge with a Map' };
+          const run = new Simulation(watchingAll(plan, withStyle(plan.system, style, properties)));
+          const readsTime = new Set<string>();
+          compareAfterEachEvent(run, rewindAfter, readsTime);
+          // Only immutable states can go back to a checkpoint.
+          if (style === 'strict' || style === 'not strict') {
+            const checkpoint = run.snapshot();
+            compareAfterEachEvent(run, 30, readsTime);
+            run.restore(checkpoint);
+          }
+          compareAfterEachEvent(run, 200, readsTime);
+        }),
+        { numRuns: isFull ? 100 : 15 },
+      );
+    },
+  );
 
   const FAULTS = `network: { latency: { exponential: 30ms }, loss: 5% }, faults: [
     { rate: 0.5/s, crash: { nodes: any, restart: after 2s } },
@@ -91,13 +94,13 @@ describe('the engine reports the violations that a check after every event finds
 
   test.each([...systems.values(), raft as unknown as System].map((system) => [system.name, system] as const))(
     'in %s, with and without `touchedBy`',
-    (_, system) => {
+    async (_, system) => {
       const operations = Object.keys(system.operations).filter((name) => !system.operations[name].step);
       const workload = operations.map((name) => `${name}: { rate: 1/s }`).join(', ');
       const unhinted = Object.entries(system.properties).map(([name, { touchedBy: _, ...rest }]) => [name, rest]);
       const config = system.name === 'gossip' ? ', config: { pushSum: { every: 1s } }' : '';
       const variants = fc.constantFrom(...Object.keys(system.variants));
-      fc.assert(
+      await fc.assert(
         fc.property(fc.nat(), variants, (seed, variant) => {
           const head = `seed: ${seed}, variant: ${variant}, duration: 1m, nodes: 9, strict: true${config}`;
           const plan = planFrom(system, `${head}, workload: [ ${workload} ], ${FAULTS}`);

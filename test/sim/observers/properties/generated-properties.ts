@@ -1,5 +1,5 @@
 /** Properties that read anything in any order, for variants of `randomSystem`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { hashText } from '../../../../sim/base/hash.ts';
 import type { Machine, System, World } from '../../../../sim/index.ts';
 

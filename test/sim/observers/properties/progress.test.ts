@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { supernode, superpeer } from '../../../../lib/systems.ts';
 import { simulate } from '../../../../lib/test.ts';
@@ -107,11 +107,11 @@ test.each([{}, { per: 'node' }])('requests for peers that shut themselves down e
   expect(simulate(superpeer, scenario).finish().failures).toEqual([expect.stringContaining('"unserved"')]);
 });
 
-test('with a budget of 0%, progress does not pass if lost messages made a request fail', () => {
+test('with a budget of 0%, progress does not pass if lost messages made a request fail', async () => {
   const systems = fc.constantFrom([superpeer, 'search'], [supernode, 'find']);
   const cases = fc.record({ seed: fc.nat(), variant: fc.constantFrom('described', 'hardened') });
   const cuts = fc.record({ nodes: fc.constantFrom('all', 'any'), loss: fc.constant(1) });
-  fc.assert(
+  await fc.assert(
     fc.property(systems, cases, cuts, ([system, operation], drawn, degrade) => {
       const workload = [{ [operation]: { rate: '1/s', from: '2s' } }];
       const scenario = { ...drawn, nodes: 3, duration: '20s', workload, faults: [{ at: 0, degrade }], errorBudget: 0 };

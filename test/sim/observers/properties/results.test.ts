@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { defineSystem } from '../../../../lib/protocol.ts';
 import { simulate } from '../../../../lib/test.ts';
@@ -137,9 +137,9 @@ describe('a system that stays silent from its second request on', () => {
   });
 });
 
-test('each failed operation violates the property, or is among those that the pass leaves out', () => {
+test('each failed operation violates the property, or is among those that the pass leaves out', async () => {
   const seconds = fc.integer({ min: 1, max: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(seconds, { maxLength: 2 }), seconds, fc.boolean(), (failures, crashAt, isLossy) => {
       const script = [...failures.map((at) => echo(`${at}.5s`, 'failed')), echo('55s', 'correct')];
       const scenario = { script, faults: [{ at: `${crashAt}s`, crash: 3 }], network: { loss: isLossy ? 0.1 : 0 } };

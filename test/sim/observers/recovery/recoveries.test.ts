@@ -165,7 +165,7 @@ const measure = (text) =>
   report(text).recoveries.map(({ startUs, recoveredUs }) => recoveredUs && (recoveredUs - startUs) / SECOND);
 
 describe('in the five systems', () => {
-  const BLINK = (who) => `faults: { at: 30s, pause: { nodes: ${who}, for: 10ms } }`;
+  const blink = (who) => `faults: { at: 30s, pause: { nodes: ${who}, for: 10ms } }`;
 
   test.each([
     ['chord', 'n2', 'upload'],
@@ -175,7 +175,7 @@ describe('in the five systems', () => {
     ['superpeer', 'peer-2', 'addResource'],
   ])('a harmless pause in %s is not blamed for earlier or later writes', (system, who, write) => {
     const variant = system === 'chord' ? 'paper' : 'hardened';
-    const times = measure(`{ system: ${system}, variant: ${variant}, nodes: 5, duration: 45s, ${BLINK(who)},
+    const times = measure(`{ system: ${system}, variant: ${variant}, nodes: 5, duration: 45s, ${blink(who)},
       workload: { ${write}: { rate: 1/s, from: 15s } } }`);
     expect(times).toEqual([expect.toSatisfy((seconds) => seconds >= 0.01 && seconds < 0.2)]);
   });

@@ -1,5 +1,5 @@
 /** The oracle is the same run with a longer cool-down. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Simulation } from '../../../../sim/index.ts';
 import { reportOf } from '../../../../sim/report/report.ts';
@@ -69,7 +69,7 @@ test.runIf(isLong).each([
   ],
   ['anti-entropy', GOSSIP, OF_UPDATES],
   ['rumors', { ...GOSSIP, config: { ...GOSSIP.config, strategy: 'rumor', t2: '500ms' } }, OF_UPDATES],
-])('a longer run never changes a decided bound over a window of %s', (_, scenario, metrics) => {
+])('a longer run never changes a decided bound over a window of %s', async (_, scenario, metrics) => {
   const seen = new Set();
   const holds = (seed: number, from: number) => {
     const bounds = metrics.flatMap(([name, values, statistic]) =>
@@ -87,7 +87,7 @@ test.runIf(isLong).each([
     expect(short.filter(({ result }, index) => result !== 'undecided' && result !== long[index].result)).toEqual([]);
     expect(long.filter(({ finding }) => finding.includes('cool-down'))).toEqual([]);
   };
-  fc.assert(fc.property(fc.nat(), fc.integer({ min: 8, max: 16 }), holds), {
+  await fc.assert(fc.property(fc.nat(), fc.integer({ min: 8, max: 16 }), holds), {
     numRuns: 3,
     examples: [
       [1, 16],

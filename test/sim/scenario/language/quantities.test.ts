@@ -1,5 +1,5 @@
 /** Each unit and each spelling that a scenario may use, and how durations are written for people. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatDuration, MILLISECOND } from '../../../../sim/base/time.ts';
 import {
@@ -110,8 +110,8 @@ describe('round trips', () => {
     ['h', 3_600_000_000],
   ] as const;
 
-  test('a whole number of any unit is that many microseconds', () => {
-    fc.assert(
+  test('a whole number of any unit is that many microseconds', async () => {
+    await fc.assert(
       fc.property(
         fc.nat(1_000_000),
         fc.constantFrom(...UNITS),
@@ -120,8 +120,8 @@ describe('round trips', () => {
     );
   });
 
-  test('a decimal fraction is exact, or refused', () => {
-    fc.assert(
+  test('a decimal fraction is exact, or refused', async () => {
+    await fc.assert(
       fc.property(fc.nat(999_999), fc.nat(6), fc.constantFrom(...UNITS), (digits, places, [unit, us]) => {
         const text = `${String(digits).padStart(places + 1, '0')}`;
         const decimal = places === 0 ? text : `${text.slice(0, -places)}.${text.slice(-places)}`;
@@ -133,14 +133,14 @@ describe('round trips', () => {
     );
   });
 
-  test('what is shown to people can be written again', () => {
-    fc.assert(
+  test('what is shown to people can be written again', async () => {
+    await fc.assert(
       fc.property(fc.nat(10_000_000), (ms) => parseDuration(formatDuration(ms * MILLISECOND)) === ms * MILLISECOND),
     );
   });
 
-  test('a sign only turns a duration round', () => {
-    fc.assert(
+  test('a sign only turns a duration round', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 1_000_000 }), (us) => {
         expect(parseSignedDuration(`-${us}us`)).toBe(-us);
         expect(parseSignedDuration(`${us}us`)).toBe(us);
@@ -148,8 +148,8 @@ describe('round trips', () => {
     );
   });
 
-  test('percentages, rates, sizes and bandwidths of whole numbers', () => {
-    fc.assert(
+  test('percentages, rates, sizes and bandwidths of whole numbers', async () => {
+    await fc.assert(
       fc.property(fc.nat(1_000), (n) => {
         expect(parsePercentage(`${n}%`)).toBe(n / 100);
         expect(parseRate(`${n}/s`)).toBe(n);
@@ -159,10 +159,10 @@ describe('round trips', () => {
     );
   });
 
-  test('no text makes a reader throw or give anything but a finite number', () => {
+  test('no text makes a reader throw or give anything but a finite number', async () => {
     const texts = fc.oneof(fc.string(), fc.stringMatching(/^[-+]?[0-9.]{0,20}[a-zA-Zµ/% ]{0,6}$/));
     const readers = [parseDuration, parseSignedDuration, parseRate, parsePercentage, parseSize, parseBandwidth];
-    fc.assert(
+    await fc.assert(
       fc.property(texts, fc.constantFrom(...readers), (text, parse) => {
         const value = parse(text);
         expect(value === null || Number.isFinite(value)).toBe(true);

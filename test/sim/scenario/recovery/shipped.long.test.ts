@@ -1,6 +1,6 @@
 /** In a shipped scenario with one key misspelled or moved to another level, the hint leads back to the original. */
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
 import { systems } from '../../../../protocols/registry.ts';
@@ -55,8 +55,8 @@ const TYPOS = [
 const numRuns = isFull ? 400 : 30;
 const anyKey = fc.noBias(fc.nat(keys.length - 1)).map((index) => keys[index]);
 
-test('a misspelled key gets its original as a hint', () => {
-  fc.assert(
+test('a misspelled key gets its original as a hint', async () => {
+  await fc.assert(
     fc.property(anyKey, fc.constantFrom(...TYPOS), fc.nat(), ({ path, read }, misspell, position) => {
       const key = String(path.at(-1));
       // Another number is another key, and nothing is left of a key with one letter.
@@ -80,8 +80,8 @@ function listOtherLevels(scenario, path: Path): Path[] {
   return levels.filter((level) => isMap(valueAt(scenario, level)));
 }
 
-test('a key that is one level too high or too low gets a line with its original place', () => {
-  fc.assert(
+test('a key that is one level too high or too low gets a line with its original place', async () => {
+  await fc.assert(
     fc.property(anyKey, fc.nat(), ({ path, read }, choice) => {
       const levels = listOtherLevels(read(), path);
       fc.pre(levels.length > 0);

@@ -1,6 +1,6 @@
 /** `--set path=value` is an edit of the text, made from outside. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatProblems, loadScenario } from '../../../../sim/scenario/load.ts';
 import { isFull, isLong } from '../../../support/long.ts';
@@ -188,9 +188,9 @@ describe('an override equals the edit of the text', () => {
   const withoutPlaces = (value: unknown) =>
     JSON.stringify(value, (key, each) => (['place', 'overrides', 'system'].includes(key) ? undefined : each));
 
-  test.runIf(isLong)('at any place, with any value, right or wrong', () => {
+  test.runIf(isLong)('at any place, with any value, right or wrong', async () => {
     const seen = { right: 0, wrong: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...pathsOf(wholeScenario)), fc.constantFrom(...VALUES), (path, value) => {
         const overridden = load(yamlOf(wholeScenario), [`${path.join('.')}=${JSON.stringify(value)}`]);
         const written = load(yamlOf(edited(wholeScenario, path, value)));

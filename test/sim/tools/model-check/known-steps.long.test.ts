@@ -1,5 +1,5 @@
 /** The search hashes states by their parts, and runs each step once. A plain search does neither. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { defineSystem, type Plan } from '../../../../sim/index.ts';
 import { enabledMoves, type Model, successorStates } from '../../../../sim/tools/model-check/moves.ts';
@@ -43,8 +43,8 @@ function compareSearches(plan: Plan, states: number): void {
   expect(result).toMatchObject(searchPlainly(model, starts, states));
 }
 
-test('both searches find the same states of random protocols', () => {
-  fc.assert(
+test('both searches find the same states of random protocols', async () => {
+  await fc.assert(
     fc.property(randomProtocols(false), (protocol) => compareSearches(planProtocol(protocol, {}), 100)),
     { numRuns: runs(45) },
   );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { modelCheck } from '../../../../lib/index.ts';
 import { defineMachine, defineSystem } from '../../../../lib/protocol.ts';
@@ -74,7 +74,7 @@ test('check finds a violation in a small system if and only if fuzz does', () =>
     const failures = findFirstFailures(system, { nodes: 2, latency: ['5ms', '50ms'], always: ['order'] }, 30);
     expect((await check(system)).result).toBe(failures.length > 0 ? 'failed' : 'passed');
   };
-  return fc.assert(fc.asyncProperty(races, agrees), { numRuns: 20 });
+  return fc.assert(fc.property(races, agrees), { numRuns: 20 });
 });
 
 test.each(['private', 'closure', 'mutated'])('check is undecided if it cannot compare a judge: %s', async (log) => {

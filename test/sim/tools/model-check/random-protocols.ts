@@ -2,7 +2,7 @@
  * Small random protocols without clocks, and scenarios for them. A process remembers all its inputs
  * and draws, so two interpreters agree on its state only if they agree on all that happened to it.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { defineSystem, settings } from '../../../../sim/index.ts';
 import { loadText } from '../../../support/load-text.ts';
 

@@ -1,5 +1,5 @@
 /** What a user can rely on after shrinking. Sizes are read from plain runs, and not from the shrinker's profile. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ContractViolationError } from '../../../../sim/contract/contract-violation.ts';
 import { allProcesses } from '../../../../sim/contract/helpers.ts';
@@ -50,7 +50,7 @@ const chordScenarios = fc
   );
 
 test('after shrinking, there are no more processes, victims or time than before', { timeout: 60_000 }, async () => {
-  const property = fc.asyncProperty(chordScenarios, fc.integer({ min: 1, max: 12 }), async (keys, budget) => {
+  const property = fc.property(chordScenarios, fc.integer({ min: 1, max: 12 }), async (keys, budget) => {
     const small = await shrink(keys, budget * 50_000);
     fc.pre(small !== null);
     const before = measure(plainOf(`{ ${keys} }`));

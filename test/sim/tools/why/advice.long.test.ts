@@ -1,5 +1,5 @@
 /** Follows each claim of `why` as a user would: edits the scenario, runs it, and compares. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { explain, reportOf, Simulation } from '../../../../lib/index.ts';
@@ -96,7 +96,8 @@ test('each claim about a random failure is true, and there are many of each kind
   const count = isFull ? 100 : 10;
   const failing = randomScenario.filter((scenario) => run(scenario).result === 'failed');
   const kinds = [];
-  for (const scenario of fc.sample(fc.noBias(failing), count)) kinds.push(...(await followAll(scenario)));
+  for (const scenario of await fc.sample(fc.noBias(failing), { numRuns: count }))
+    kinds.push(...(await followAll(scenario)));
   for (const [kind, least] of Object.entries(MIN_CLAIMS))
     expect(kinds.filter((each) => each === kind).length, kind).toBeGreaterThanOrEqual(least * count);
 }, 1_800_000);

@@ -1,5 +1,5 @@
 /** Small random scenarios of the five systems, with one expectation each. Nearly half of them fail. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const one = fc.constantFrom;
 

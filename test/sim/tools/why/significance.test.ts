@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decideCause, type SeedPair } from '../../../../sim/tools/why/significance.ts';
 
@@ -40,9 +40,9 @@ test('a large run gets fewer seeds, so that the budget lasts for the counterexam
   expect(large).toBeLessThan(small);
 });
 
-test.each([5, 15, 30])('a harmless entry is seldom blamed, if %i%% of the seeds fail', (percent) => {
+test.each([5, 15, 30])('a harmless entry is seldom blamed, if %i%% of the seeds fail', async (percent) => {
   const margin = fc.noBias(fc.integer({ min: -percent, max: 99 - percent }));
-  const draws = fc.sample(margin, { numRuns: 40_000, seed: 1 });
+  const draws = await fc.sample(margin, { numRuns: 40_000, seed: 1 });
   const trials = Array.from({ length: 400 }, () => decide(() => [draws.pop(), draws.pop()], 1));
   expect(trials.filter(({ isCause }) => isCause).length / trials.length).toBeLessThan(0.05);
 });

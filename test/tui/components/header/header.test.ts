@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SPEEDS } from '../../../../player/playback/speed.ts';
 import { findTimeAt, Header } from '../../../../tui/components/header/header.tsx';
@@ -60,16 +60,16 @@ function readTrack(props: HeaderProps) {
   return { y, first: index, last: index + cells.length - 1 };
 }
 
-test('playing, pausing, stepping, a branch, a recording and a note leave the track where it is', () => {
-  fc.assert(
+test('playing, pausing, stepping, a branch, a recording and a note leave the track where it is', async () => {
+  await fc.assert(
     fc.property(anyScreen, anyMoment, anyMoment, (screen, before, after) => {
       expect(readTrack(toProps(screen, after))).toEqual(readTrack(toProps(screen, before)));
     }),
   );
 });
 
-test('clicks on the ends of the drawn track lead to the ends of the run', () => {
-  fc.assert(
+test('clicks on the ends of the drawn track lead to the ends of the run', async () => {
+  await fc.assert(
     fc.property(anyScreen, anyMoment, (screen, moment) => {
       const props = toProps(screen, moment);
       const { y, first, last } = readTrack(props);

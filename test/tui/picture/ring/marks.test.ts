@@ -1,5 +1,5 @@
 /** The labels of a large ring, checked against the processes and the judge's list of members. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { plainText } from '../../../../player/picture/legend.ts';
 import { nodeGlyph } from '../../../../tui/picture/glyphs.ts';
@@ -81,7 +81,7 @@ function checkLabel(address: number, label: string, harness: Harness): readonly 
   return [...made, ...(status === 'down' ? ['crashed'] : []), ...(wrong.includes(address) ? ['wrong'] : [])];
 }
 
-it('labels each peer of a step or of a wrong pointer as far as the rows allow, and each label is true', () => {
+it('labels each peer of a step or of a wrong pointer as far as the rows allow, and each label is true', async () => {
   const seen = new Set<string>();
   const pauses = fc.array(fc.integer({ min: 50, max: 1500 }), { minLength: 12, maxLength: 12 });
   const property = fc.property(fc.nat(999), fc.integer({ min: 18, max: 70 }), pauses, (seed, nodes, pausesMs) => {
@@ -102,7 +102,7 @@ it('labels each peer of a step or of a wrong pointer as far as the rows allow, a
       }
     }
   });
-  fc.assert(property, { numRuns: isFull ? 30 : 2, endOnFailure: true });
+  await fc.assert(property, { numRuns: isFull ? 30 : 2, endOnFailure: true });
   expect([...seen]).toEqual(expect.arrayContaining(['crashed', 'wrong', 'fixed', 'unlinked', 'asks', 'owns it']));
 });
 

@@ -1,5 +1,5 @@
 /** A ring of up to 16 members names them all: with any identifiers and files, in both UIs, and in a lesson. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { arrangeScene } from '../../../../player/picture/arrange.ts';
 import { addCallouts } from '../../../../player/picture/callouts.ts';
@@ -49,7 +49,7 @@ function teach(text: string, stop: object) {
 const arrange = ({ session, dashboard }, room) =>
   arrangePicture(session.getSnapshot().view, dashboard.getSnapshot().ui, room);
 
-test('each peer has its name, and a wrong pointer has words', () => {
+test('each peer has its name, and a wrong pointer has words', async () => {
   const property = fc.property(rings, (ring) => {
     const run = openScenario(write(ring), { size: SMALL });
     run.press(...at('5.001s'));
@@ -67,7 +67,7 @@ test('each peer has its name, and a wrong pointer has words', () => {
     const [{ from, to }] = scene.links;
     expect(run.picture(ALONE).plain()).toMatch(new RegExp(`${peers[from].name}( \\(\\d+\\))?→${peers[to].name}\\b`));
   });
-  fc.assert(property, { numRuns: isFull ? 100 : 8, endOnFailure: true });
+  await fc.assert(property, { numRuns: isFull ? 100 : 8, endOnFailure: true });
 });
 
 test('a question hides the owner, the route and the wrong pointer', () => {

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { assignCells, listCells } from '../../../../tui/picture/ring/track.ts';
 
-it('gives each labelled node a cell of its own, and keeps all nodes in their order from the origin on', () => {
+it('gives each labelled node a cell of its own, and keeps all nodes in their order from the origin on', async () => {
   const nodes = fc.uniqueArray(fc.nat(999), { minLength: 1, maxLength: 80, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 4, max: 40 }), nodes, fc.nat(12), (radius, identifiers, count) => {
       const turns = identifiers.map((identifier) => identifier / 1000);
       const labelled = turns.slice(0, count).sort((a, b) => a - b);

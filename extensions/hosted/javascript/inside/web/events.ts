@@ -166,7 +166,7 @@ export class EventTarget {
     const registrations = this.#registrations.get(event.type);
     if (registrations === undefined) return;
     const iterator = registrations.values();
-    for (let next = iterator.next().value; next !== undefined; ) {
+    for (let next = iterator.next().value; next !== undefined;) {
       const current = next;
       next = iterator.next().value;
       if (!registrations.has(current) || (stopped.has(event) && !current.isUnstoppable)) continue;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { placeMarks } from '../../../../../extensions/web/browser/components/timeline-layout.ts';
 
@@ -19,9 +19,9 @@ test.each([
   expect(marks.flatMap(({ label }) => label?.text ?? []).join('; ')).toBe(labels);
 });
 
-test('a bookmark stands at its time, however many faults there are', () => {
+test('a bookmark stands at its time, however many faults there are', async () => {
   const crashes = Array.from({ length: 200 }, (_, index) => crash(5 * index, 'n1'));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(1000), fc.integer({ min: 300, max: 1500 }), (us, width) => {
       const marks = placeMarks([...crashes, bookmark(us)], 1000, width);
       expect(marks.find(({ markers }) => markers[0].kind === 'bookmark')?.x).toBeCloseTo((us * width) / 1000);
@@ -34,9 +34,9 @@ test('bookmarks that would cover each other stand side by side, and a fault abov
   expect(marks.map(({ x, isRaised }) => (isRaised ? `above ${x}` : x))).toEqual([498, 'above 500', 522, 546]);
 });
 
-test('each bookmark has its own target on the track, and neither hides nor moves a fault', () => {
+test('each bookmark has its own target on the track, and neither hides nor moves a fault', async () => {
   const times = fc.array(fc.nat(1000), { maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(times, times, fc.integer({ min: 300, max: 1500 }), (noted, crashed, width) => {
       const [bookmarks, faults] = [noted.map(bookmark), crashed.map((us) => crash(us, 'n1'))];
       const marks = placeMarks([...bookmarks, ...faults], 1000, width);

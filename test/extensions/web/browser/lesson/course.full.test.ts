@@ -40,7 +40,7 @@ const byKeys = (page: Page): Reader => ({
   async set(exercise, key, value) {
     const row = exercise.change.findIndex((setting) => setting.key === key);
     const { values } = exercise.change[row];
-    for (let index = values.indexOf(initialValues(exercise)[key]); values[index] !== value; ) {
+    for (let index = values.indexOf(initialValues(exercise)[key]); values[index] !== value;) {
       index = (index + 1) % values.length;
       await page.keyboard.press(LETTERS[row].toLowerCase());
       await checked(page, key, index);

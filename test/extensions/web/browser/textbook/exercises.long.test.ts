@@ -1,5 +1,5 @@
 /** The fields of each exercise lead to the book's answer, or to a message at the right field. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Exercise, listSteps, readFields } from '../../../../../extensions/web/browser/textbook/exercise.ts';
 import { listExercises } from '../../../../../extensions/web/browser/textbook/exercises.ts';
@@ -84,9 +84,9 @@ test('the picture follows a flood up to the largest TTL', () => {
   expect([text, steps.at(-1)]).toEqual([expect.stringMatching(/reaches 126 /), expect.stringMatching(/reached 126 /)]);
 });
 
-test('a join or a crash changes the rows whose start has another successor', () => {
+test('a join or a crash changes the rows whose start has another successor', async () => {
   const ring = fc.uniqueArray(fc.nat(15), { minLength: 3, maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(ring, fc.boolean(), ([node, ...others], joins) => {
       const [before, after] = joins ? [others, [node, ...others]] : [[node, ...others], others];
       const successor = (ids: number[], key: number) => ids.toSorted((a, b) => ((a - key) & 15) - ((b - key) & 15))[0];

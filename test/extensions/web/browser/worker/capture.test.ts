@@ -1,5 +1,5 @@
 /** After any actions, a captured run opens as it was on the screen. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeRun, encodeRun } from '../../../../../extensions/web/browser/link.ts';
 import { captureFile, captureRun } from '../../../../../extensions/web/browser/worker/capture.ts';
@@ -53,7 +53,7 @@ test.each([
   ['HTML file', undefined, viaHtml],
   ['submission', { name: 'Ana', notes: '' }, viaHtml],
 ])('its %s reopens the screen, also if the run came from a link', async (_, sheet, store) => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(action),
     fc.array(action),
     fc.nat(9).map(String),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../../../../sim/base/collections.ts';
 import { fairShares } from '../../../../../sim/engine/network/path/fair-shares.ts';
@@ -16,10 +16,10 @@ describe('fair shares', () => {
     expect(fairShares([])).toEqual([]);
   });
 
-  test('no line carries too much, and each transfer is held back by a full line on which none has more', () => {
+  test('no line carries too much, and each transfer is held back by a full line on which none has more', async () => {
     const speeds = fc.array(fc.integer({ min: 100, max: 10_000 }), { minLength: 3, maxLength: 6 });
     const ways = fc.array(fc.uniqueArray(fc.nat(5), { minLength: 1, maxLength: 3 }), { maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(speeds, ways, (speeds, ways) => {
         const lines = speeds.map((speed, index) => line(`line ${index}`, speed));
         const passed = ways.map((way) => [...new Set(way.map((index) => lines[index % lines.length]))]);

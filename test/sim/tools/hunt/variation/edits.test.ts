@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseRawScenario } from '../../../../../sim/scenario/load.ts';
 import { applyEdit } from '../../../../../sim/tools/hunt/variation/edits.ts';
@@ -9,7 +9,7 @@ const scenario = scenarioWith(`nodes: 4, duration: 5m, network: { latency: 5ms }
   expect: [ all are up: stable within 1m of the last fault ],
   faults: [ { at: 1s, isolate: 0 }, { at: 50s, heal: all }, { at: 1m, pause: { nodes: 1, for: 5s } } ]`);
 
-test('a value of hunt.vary gives the same variations as that value with --set', () => {
+test('a value of hunt.vary gives the same variations as that value with --set', async () => {
   const paths = fc.constantFrom(
     ['config.beat', 's'],
     ['churn.1.joins', '/m'],
@@ -28,7 +28,7 @@ test('a value of hunt.vary gives the same variations as that value with --set', 
     const expected = variationsOf({ ...set.scenario, hunt: { vary: { nodes: [4] } } }, 3);
     expect(variationsOf({ ...scenario, hunt: { vary: { [path]: [value] } } }, 3)).toEqual(expected);
   };
-  fc.assert(fc.property(paths, fc.integer({ min: 2, max: 40 }), agrees), { numRuns: 25 });
+  await fc.assert(fc.property(paths, fc.integer({ min: 2, max: 40 }), agrees), { numRuns: 25 });
 });
 
 const edit = (path: string, more = {}) => applyEdit({ ...scenario, ...more }, { path: path.split('.'), value: 'x' });

@@ -1,5 +1,5 @@
 /** Variations depend on what a scenario means, and have no worse outages than it. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { entriesOf, type RawMap } from '../../../../../sim/scenario/syntax/raw.ts';
 import { planFromRaw } from '../../../../../sim/tools/runs/run.ts';
@@ -45,7 +45,7 @@ function plansOf(scenario: RawMap, count = 5) {
   });
 }
 
-test('quotes, units, upper case and the way to end a fault do not change the variations', () => {
+test('quotes, units, upper case and the way to end a fault do not change the variations', async () => {
   const spellings = fc.record({
     loss: fc.constantFrom('0.4', '"0.4"', '40%'),
     latency: fc.constantFrom('20ms', '0.02s'),
@@ -58,7 +58,7 @@ test('quotes, units, upper case and the way to end a fault do not change the var
     load = 'rate: 1/s, per: node',
     hunt = 'aim: all, nodes: [ 3, 4 ]',
   }) => `network: { loss: ${loss}, latency: ${latency} }, workload: { greet: { ${load} } }, hunt: { ${hunt} }`;
-  fc.assert(
+  await fc.assert(
     fc.property(outages, spellings, (all, spelling) => {
       const plain = all.map((each) => ({ ...each, endsIn: 'itself' as const }));
       expect(plansOf(write(all, rest(spelling)))).toEqual(plansOf(write(plain, rest({}))));
@@ -75,8 +75,8 @@ test.each([
   expect(quoted).toEqual(plain);
 });
 
-test('no variation has more or longer outages than the scenario allows', () => {
-  fc.assert(
+test('no variation has more or longer outages than the scenario allows', async () => {
+  await fc.assert(
     fc.property(outages, fc.constantFrom(undefined, 3), (all, upTo) => {
       for (const { actions } of plansOf(write(all, upTo ? `hunt: { up to: ${upTo} }` : ''), 10))
         for (const { kind, us } of all) {
