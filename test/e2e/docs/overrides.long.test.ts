@@ -1,11 +1,13 @@
-/** Each `--set` and `--vary` of the manual gives a valid scenario. `commands.md` has the examples of `--help`. */
+/** Each `--set` and `--vary` of the manual, and of the examples of `--help`, gives a valid scenario. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { formatHelpExamples } from '../../../scripts/reference/commands.ts';
 import { command } from '../../extensions/support/shell.ts';
 
 const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.md'));
 const manual = ['README.md', ...pages.map((page) => `docs/${page}`)]
   .map((file) => readFileSync(file, 'utf8'))
+  .concat(formatHelpExamples())
   .join('\n');
 const all = (text: string, pattern: RegExp) => [...text.matchAll(pattern)];
 

@@ -1,10 +1,11 @@
 /**
  * The commands of the manual can be pasted into bash, zsh, cmd.exe and PowerShell, or their page
- * names bash. `commands.md` has the examples of `--help`.
+ * names bash.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { pageFiles } from '../../../scripts/quoted-outputs.ts';
+import { formatHelpExamples } from '../../../scripts/reference/commands.ts';
 
 /** What the shells read differently, outside double quotes. */
 const NOT_PORTABLE = /['$;&(){}[\]\\]|^\w+=|^np[mx] .*,/;
@@ -31,6 +32,12 @@ test('each command of the manual can be pasted', () => {
   const files = [...pageFiles(), 'CONTRIBUTING.md', 'test/README.md'];
   const problems = files.flatMap((file) => listProblems(readFileSync(file, 'utf8')).map((text) => `${file}: ${text}`));
   expect(problems).toEqual([]);
+});
+
+test('each example of `--help` can be pasted', () => {
+  const examples = formatHelpExamples();
+  expect(examples).toContain('./peerscope hunt ');
+  expect(listProblems(examples)).toEqual([]);
 });
 
 test.each([
