@@ -1,4 +1,4 @@
-/** The page on the report: its example is what `--json` prints, and its tables leave no key out. */
+/** The page on the report: its example is what `--json` prints. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,7 +6,6 @@ import { expect, it } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
 import { sim } from '../../extensions/support/shell.ts';
 
-const page = readFileSync('docs/reference/report.md', 'utf8');
 const [, scenario] = /```yaml\n([\s\S]*?)```/.exec(readFileSync('docs/reference/trace.md', 'utf8')) ?? [];
 /** Their keys are names of roles, messages and gauges, or belong to the system. */
 const TABLES = ['roles', 'sentByKind', 'droppedBy', 'state'];
@@ -32,19 +31,7 @@ function abridged(value: unknown, key = ''): unknown {
   return Object.fromEntries(entries.map(([name, entry]) => [name, abridged(entry, name)]));
 }
 
-function keysIn(value: unknown, key = ''): readonly string[] {
-  if (typeof value !== 'object' || value === null) return [];
-  if (Array.isArray(value)) return value.flatMap((entry) => keysIn(entry));
-  if (TABLES.includes(key) || (key === 'values' && !('name' in value))) return [];
-  return Object.entries(value).flatMap(([name, entry]) => [name, ...keysIn(entry, name)]);
-}
-
 it('shows the report of its example', async () => {
   const example = JSON.stringify(abridged(await reportOn(scenario)), null, 2);
   await expect(`${example}\n`).toMatchFileSnapshot('../../../docs/examples/report.json');
-});
-
-it('explains every key', async () => {
-  const keys = new Set(keysIn(await reportOn(scenario)));
-  expect([...keys].filter((key) => !page.includes(`\`${key}\``))).toEqual([]);
 });

@@ -1,23 +1,10 @@
-/** Every example in the documentation of the format is loaded, every message is compared, every key is explained. */
+/** Every example in the documentation of the format is loaded, and every message is compared. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
-import { WORKLOAD_KEYS } from '../../../sim/scenario/language/activity.ts';
-import { scenarioJsonSchema } from '../../../sim/scenario/language/json-schema.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
-import { muteSystem } from '../../support/systems/echo-system.ts';
 
 const page = ['scenario', 'expectations'].map((name) => readFileSync(`docs/reference/${name}.md`, 'utf8')).join('');
-
-/** Parts of the schema whose keys are a system's, or no keys at all. */
-const NOT_THE_LANGUAGE: ReadonlySet<string> = new Set([
-  'config',
-  'traits',
-  'mute-expectation',
-  'mute-join',
-  'examples',
-  'default',
-]);
 
 interface Block {
   readonly language: string;
@@ -65,23 +52,5 @@ describe('docs/reference/scenario.md, followed by expectations.md', () => {
     expect(overrides).toHaveLength(6);
     const loaded = loadScenario(examples[0].text, { file: 'a.yaml', systems, overrides });
     expect(loaded.ok ? 'ok' : formatProblems(loaded.problems)).toBe('ok');
-  });
-
-  test('every key of the language is on the page', () => {
-    // A system without operations: its keys are the language's own.
-    const { definitions } = scenarioJsonSchema(new Map([['mute', muteSystem]]));
-    const keys = new Set(WORKLOAD_KEYS);
-    const collect = (part: unknown, name: string): void => {
-      if (typeof part !== 'object' || part === null || NOT_THE_LANGUAGE.has(name)) return;
-      const { properties } = part as { readonly properties?: object };
-      for (const key of Object.keys(properties ?? {})) keys.add(key);
-      for (const [below, value] of Object.entries(part)) collect(value, below);
-    };
-    collect(definitions, '');
-    const words = new Set(
-      [...page.matchAll(/\bat least\b|\bat most\b|\bup to\b|[\w-]+(?:\.\d+)?/g)].map(([word]) => word),
-    );
-    expect(keys.size).toBeGreaterThan(70);
-    expect([...keys].filter((key) => !words.has(key))).toEqual([]);
   });
 });

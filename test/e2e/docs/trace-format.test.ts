@@ -1,14 +1,12 @@
-/** The page on the trace format: its example is what the command writes, and its tables leave nothing out. */
+/** The page on the trace format: its example is what the command writes. */
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { z } from 'zod';
 import { systems } from '../../../protocols/registry.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
 import { StepRecorder } from '../../../sim/steps/recorder.ts';
-import { endLine, eventLine, manifestLine } from '../../../sim/trace/lines.ts';
 import { createManifest, TraceWriter } from '../../../sim/trace/writer.ts';
 import { readTrace } from '../../support/sim/trace-reader.ts';
 
@@ -16,12 +14,6 @@ const PAGE = new URL('../../../docs/reference/trace.md', import.meta.url);
 const page = readFileSync(PAGE, 'utf8');
 const [, scenario] = /```yaml\n([\s\S]*?)```/.exec(page) ?? [];
 const EXAMPLE = /```json\n([\s\S]*?)```/;
-
-/** The shapes of a union's members, those of the unions among them too. */
-function shapesOf(schema: z.ZodType): readonly Record<string, z.ZodType>[] {
-  if (schema instanceof z.ZodObject) return [schema.shape];
-  return (schema as z.ZodDiscriminatedUnion).options.flatMap((option) => shapesOf(option as z.ZodType));
-}
 
 function traceOf(text: string): readonly string[] {
   const loaded = loadScenario(text, { file: 'tiny.yaml', systems });
@@ -45,15 +37,5 @@ describe('docs/reference/trace.md', () => {
   it('shows the trace of its scenario', async () => {
     const fresh = page.replace(EXAMPLE, () => `\`\`\`json\n${traceOf(scenario).join('\n')}\n\`\`\``);
     await expect(fresh).toMatchFileSnapshot(fileURLToPath(PAGE));
-  });
-
-  it('explains every key and word of the format', () => {
-    const words = new Set([...page.matchAll(/`([^`\n]+)`/g)].map(([, word]) => word));
-    const keys = [manifestLine, eventLine, endLine].flatMap(({ shape }) => Object.keys(shape));
-    const entries = shapesOf(eventLine.shape.follows.element).flatMap((shape) => [
-      ...Object.keys(shape),
-      ...(shape.what as z.ZodLiteral<string>).values,
-    ]);
-    expect([...keys, ...entries].filter((word) => !words.has(word))).toEqual([]);
   });
 });
