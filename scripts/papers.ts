@@ -12,7 +12,6 @@ import { processShell } from '../cli/shell/shell.ts';
 import { table } from '../cli/text/layout.ts';
 import * as extensions from '../extensions/index.ts';
 import { defaultFolder } from '../extensions/study/cli/folder.ts';
-import { groupBy } from '../sim/base/collections.ts';
 
 const FOLDER = 'scenarios/studies/papers';
 
@@ -41,7 +40,7 @@ for (const name of chosen) {
   rows.push([name, reference, ...countVerdicts(verdicts), `${seconds.toFixed(0)} s`]);
   console.log();
 }
-for (const [reference, studies] of [...groupBy(all, (each) => each.reference), ['', all] as const])
+for (const [reference, studies] of [...Map.groupBy(all, (each) => each.reference), ['', all] as const])
   rows.push(['total', reference, ...countVerdicts(studies.flatMap(({ verdicts }) => verdicts)), '']);
 const head = ['study', 'compared with', 'within', 'inconclusive', 'outside', 'time'];
 console.log(table([head, ...rows], ['left', 'left', 'right', 'right', 'right', 'right'], 0, 80).join('\n'));

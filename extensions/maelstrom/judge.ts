@@ -1,5 +1,4 @@
 /** The verdicts and the rules that all workloads share. */
-import { groupBy } from '../../sim/base/collections.ts';
 import type { Judge, Violation, World } from '../../sim/protocol.ts';
 import { anomalyOf, historyRule, isFinalRead, nodeOf, type Rule } from './history.ts';
 import { nodesOf } from './metrics.ts';
@@ -111,7 +110,7 @@ function findUnfinishedNode(world: World<Types>): Violation | null {
 
 function findUnservedType(world: World<Types>, workload: Workload): Violation | null {
   if (world.ended().length === 0) return { message: 'no request has ended', processes: [], gaveUp: true };
-  for (const [kind, requests] of groupBy(world.ended(), ({ operation }) => operation.kind)) {
+  for (const [kind, requests] of Map.groupBy(world.ended(), ({ operation }) => operation.kind)) {
     if (requests.some((request) => succeeded(request, workload))) continue;
     const [first] = requests;
     const example = `  ${nodeOf(first)}: ${operationText(first.operation)} → ${outcomeText(first.outcome)}`;

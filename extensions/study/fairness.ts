@@ -1,5 +1,4 @@
 /** Whether the scenarios of a study can be compared: the same conditions, and the same metrics. */
-import { groupBy } from '../../sim/base/collections.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { HIT_RATE } from '../../sim/contract/metric-table.ts';
 import { PACKET_BYTES } from '../../sim/engine/network/transfers.ts';
@@ -158,7 +157,7 @@ export function listRequestMetrics({ system, workload }: Plan): readonly string[
 
 /** `"a", "b" versus "c"`: the labels, grouped by equal values. Null if all values are equal. */
 function describeGroups(labels: readonly string[], values: readonly unknown[]): string | null {
-  const groups = [...groupBy(values.keys(), (index) => serialize(values[index])).values()];
+  const groups = [...Map.groupBy(values.keys(), (index) => serialize(values[index])).values()];
   if (groups.length === 1) return null;
   return groups.map((group) => group.map((index) => `"${labels[index]}"`).join(', ')).join(' versus ');
 }

@@ -1,6 +1,5 @@
 /** What one table and one plot show: a measure, or a distribution with all its shares. */
 
-import { groupBy } from '../../sim/base/collections.ts';
 import type { Measure } from '../../sim/scenario/language/measures.ts';
 import type { Factor, Level } from './factors.ts';
 import { displayUnit, type Scale, scaleFor } from './format.ts';
@@ -45,7 +44,7 @@ export function buildPanels(results: Results): readonly Panel[] {
     const share = parseShareName(name);
     return share === null ? name : `share of each ${share.of}`;
   };
-  const byName = groupBy(measures.keys(), (index) => nameOf(measures[index]));
+  const byName = Map.groupBy(measures.keys(), (index) => nameOf(measures[index]));
   const first = asked.flatMap((name) => measures.filter((measure) => measure.name === name));
   return [...new Set([plot.y, ...first, ...measures].map(nameOf))].map((name) =>
     buildPanel(name, byName.get(name) ?? [], results),

@@ -1,5 +1,5 @@
 /** The cells of a study that differ in only one factor, and how a number of their runs changes among them. */
-import { groupBy, sumOf } from '../../sim/base/collections.ts';
+import { sumOf } from '../../sim/base/collections.ts';
 import type { Level } from './factors.ts';
 import type { CellResult } from './results.ts';
 import type { RunResult } from './run.ts';
@@ -22,7 +22,7 @@ export type ReadRun = (run: RunResult) => number | undefined;
 export function listSweeps({ factors }: Study, all: readonly CellResult[]): readonly Sweep[] {
   return factors.flatMap(({ levels }, factor) => {
     const keys = listVariedKeys(levels);
-    const groups = groupBy(all, ({ cell }) => JSON.stringify([cell.scenario, cell.levels.toSpliced(factor, 1)]));
+    const groups = Map.groupBy(all, ({ cell }) => JSON.stringify([cell.scenario, cell.levels.toSpliced(factor, 1)]));
     return [...groups.values()].flatMap((cells) => (keys.size > 0 && cells.length > 1 ? { factor, cells, keys } : []));
   });
 }

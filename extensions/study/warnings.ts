@@ -1,5 +1,5 @@
 /** The warnings of a study's runs, grouped by cell. They come from the journal, and no run is repeated. */
-import { groupBy, sumOf } from '../../sim/base/collections.ts';
+import { sumOf } from '../../sim/base/collections.ts';
 import { counted, formatNumber, formatShare } from '../../sim/base/format.ts';
 import { formatWarning } from '../../sim/contract/advice.ts';
 import { HIDDEN_STATE } from '../../sim/contract/strictness.ts';
@@ -56,7 +56,7 @@ export function listWarnings(results: Results): readonly string[] {
     ]),
     ...explainZeroTimes(results.study, cells),
     ...describeUndecided(measures, cells),
-    ...mergeNotes(Array.from(groupBy(warned, ({ key }) => key).values(), describeCells)),
+    ...mergeNotes(Array.from(Map.groupBy(warned, ({ key }) => key).values(), describeCells)),
   ];
 }
 
@@ -72,7 +72,7 @@ interface Note {
 
 /** The first note of each cause in full, and the subjects of the others. */
 function mergeNotes(notes: readonly Note[]): readonly string[] {
-  return Array.from(groupBy(notes, ({ cause }) => cause).values(), ([first, ...others]) => {
+  return Array.from(Map.groupBy(notes, ({ cause }) => cause).values(), ([first, ...others]) => {
     const names = others.map(({ subject, where }) => `"${subject}"${where === first.where ? '' : where}`);
     return names.length === 0 ? first.text : `${first.text} Likewise ${names.join(', ')}.`;
   });
@@ -117,7 +117,7 @@ function describeHiddenFailures({ hiddenShares = [] }: Study, cells: readonly Ce
 
 /** Equal rows look like a robust system, but often the scenario never reads the setting. */
 function describeInertFactors({ factors }: Study, cells: readonly CellResult[]): readonly string[] {
-  const bySystem = [...groupBy(cells, ({ cell }) => cell.system)];
+  const bySystem = [...Map.groupBy(cells, ({ cell }) => cell.system)];
   return factors.flatMap(({ name }, factor) => {
     const systems = bySystem.filter(([, own]) => isInert(factor, own)).map(([system]) => system);
     if (systems.length === 0) return [];
@@ -133,7 +133,7 @@ function isInert(factor: number, cells: readonly CellResult[]): boolean {
     return runs.map((run) => ({ run, level: cell.levels[factor].label, key: `${run.seed} ${otherLevels}` }));
   });
   // A sampled design may draw the same cell twice.
-  const groups = [...groupBy(all, ({ key }) => key).values()].filter((group) =>
+  const groups = [...Map.groupBy(all, ({ key }) => key).values()].filter((group) =>
     group.some(({ level }) => level !== group[0].level),
   );
   return groups.length > 0 && groups.every(([first, ...rest]) => rest.every(({ run }) => areIdentical(run, first.run)));
@@ -180,7 +180,7 @@ function explainEmptyCells({ measures, distributions }: Study, cells: readonly C
   // Without its time, a reason is the same in each cell.
   const explain = ({ runs }: CellResult) =>
     explainMissing(runs[0], measure)?.replace(/^there is no value: | since \S+$/g, '') ?? null;
-  return [...groupBy(empty, explain)].flatMap(([why, same]) =>
+  return [...Map.groupBy(empty, explain)].flatMap(([why, same]) =>
     why === null ? [] : noteMeasure(measure.name, `has no ${form ?? 'value'}`, same, why),
   );
 }

@@ -5,7 +5,7 @@
  */
 
 import { rethrowEngineBug } from '../../sim/base/assert.ts';
-import { groupBy, sumOf } from '../../sim/base/collections.ts';
+import { sumOf } from '../../sim/base/collections.ts';
 import { errorText } from '../../sim/contract/contract-violation.ts';
 import { hasJudge } from '../../sim/contract/no-judge.ts';
 import type { Plan, Simulation } from '../../sim/index.ts';
@@ -168,7 +168,7 @@ function listCounts({ plan }: Simulation, view: ViewModel): Pane['counts'] {
 
 function countResults({ statistics }: ViewModel): Pane['counts'] {
   const all = statistics.requests.flatMap(listResultCounts);
-  return [...groupBy(all, ({ name }) => name)].map(([name, group]) => ({
+  return [...Map.groupBy(all, ({ name }) => name)].map(([name, group]) => ({
     name,
     count: sumOf(group, ({ count }) => count),
   }));
@@ -176,7 +176,7 @@ function countResults({ statistics }: ViewModel): Pane['counts'] {
 
 /** A kind of outcome has the system's text, unless that has values in it. */
 function countOutcomes({ texts }: ViewModel): Pane['counts'] {
-  return [...groupBy(texts.world.ended(), ({ outcome }) => outcome?.kind ?? 'aborted')].map(([kind, group]) => {
+  return [...Map.groupBy(texts.world.ended(), ({ outcome }) => outcome?.kind ?? 'aborted')].map(([kind, group]) => {
     const [text, ...others] = new Set(group.map(({ outcome }) => texts.outcome(outcome)));
     return { name: text === '' || /\d/.test(text) || others.length > 0 ? kind : text, count: group.length };
   });

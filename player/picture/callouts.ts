@@ -1,5 +1,4 @@
 /** Which callouts of a ring get a label first, and in which tone. Both UIs use this. */
-import { groupBy } from '../../sim/base/collections.ts';
 import type { SceneCallout } from '../../sim/contract/callout.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
 import { INVOLVED, NOTABLE } from './weight.ts';
@@ -31,7 +30,7 @@ export function isFocused({ stepsBack, callouts = [], steps = [] }: ShownScene):
  * take turns. The order of addresses is stable, and spreads a selection around the whole ring.
  */
 export function rankCallouts(scene: ShownScene): Record<'damage' | 'changes', readonly SceneCallout[]> {
-  const byKind = groupBy(scene.callouts ?? [], ({ kind }) => kind);
+  const byKind = Map.groupBy(scene.callouts ?? [], ({ kind }) => kind);
   const interleave = (kinds: readonly SceneCallout['kind'][]) =>
     kinds
       .flatMap((kind) => [...(byKind.get(kind) ?? []).toSorted((a, b) => a.process - b.process).entries()])

@@ -1,5 +1,4 @@
 /** `scenarios/README.md`: each shipped scenario and study, with what it shows. */
-import { groupBy } from '../../sim/base/collections.ts';
 import { capitalize } from '../../sim/base/format.ts';
 import { formatTable, formatText, GENERATED, joinBlocks } from './markdown.ts';
 
@@ -32,7 +31,7 @@ const SECTIONS: Readonly<Record<string, string>> = {
 
 export function formatScenariosPage(scenarios: readonly Listed[]): string {
   const entries = scenarios.map(({ file, shows }) => ({ path: file.replace(/^scenarios\//, ''), shows }));
-  const groups = groupBy(entries, ({ path }) => path.split(/[/-]/)[0]);
+  const groups = Map.groupBy(entries, ({ path }) => path.split(/[/-]/)[0]);
   const sections = [...new Set([...Object.keys(SECTIONS), ...groups.keys()])].map((key) => {
     const rows = (groups.get(key) ?? []).map(({ path, shows }) => [
       `[${path.replace(/\.yaml$/, '')}](${path})`,

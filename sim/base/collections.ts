@@ -23,16 +23,10 @@ export function pushAll<T>(list: T[], items: readonly T[]): void {
   for (const item of items) list.push(item);
 }
 
-/** Like `Map.groupBy`, which Node 20 does not have. */
+/** Groups items by their keys, like `Map.groupBy`. */
 export function groupBy<T, Key>(items: Iterable<T>, keyOf: (item: T) => Key): Map<Key, T[]> {
-  const groups = new Map<Key, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
+  // For users' protocols, to which the manual promises this name. Our own code calls `Map.groupBy`.
+  return Map.groupBy(items, (item) => keyOf(item));
 }
 
 /** How often each item occurs. */

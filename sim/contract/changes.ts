@@ -1,5 +1,4 @@
 /** What a step has changed in a state. Steps, the Events panel and the report all select from it. */
-import { groupBy } from '../base/collections.ts';
 import type { NameOf } from './messages.ts';
 import type { Address } from './protocol-types.ts';
 
@@ -31,7 +30,7 @@ export const NO_CHANGES: readonly ReportedChange[] = [];
 export function formatChanges(changes: readonly ReportedChange[], nameOf: NameOf): string[] {
   const formatObject = ({ about, object = about }: ReportedChange) =>
     typeof object === 'number' ? nameOf(object) : object;
-  return [...groupBy(changes, ({ phrase }) => phrase)].map(([phrase, group]) =>
+  return [...Map.groupBy(changes, ({ phrase }) => phrase)].map(([phrase, group]) =>
     phrase.replace('{}', () => group.map(formatObject).join(', ')),
   );
 }

@@ -1,5 +1,5 @@
 /** Compares the names in a file with each other, and with those of a run. */
-import { groupBy, indices } from '../base/collections.ts';
+import { indices } from '../base/collections.ts';
 import { type Row, refuse } from './reading.ts';
 
 /**
@@ -41,7 +41,7 @@ export const EXACT_NAMES = { setting: '`exact-names: true`', literal: { 'exact-n
 
 /** `Ana` and `ana` in one file may be two names, or one with a typo. @param rowOf the first row with a name. */
 export function checkSimilarNames(names: readonly string[], rowOf: (name: string) => Row): void {
-  const groups = groupBy(names, (name) => nameKey(name.normalize('NFKC')).replace(/-$/, ''));
+  const groups = Map.groupBy(names, (name) => nameKey(name.normalize('NFKC')).replace(/-$/, ''));
   const similar = [...groups.values()].find(({ length }) => length > 1);
   if (similar === undefined) return;
   const [first, second] = similar;

@@ -14,7 +14,6 @@
  * search (`search.ts`) has a budget; beyond it the result is `undecided`.
  */
 
-import { groupBy } from '../base/collections.ts';
 import type { History, HistoryEntry, SequentialModel } from './model.ts';
 import { findOrder } from './search.ts';
 import { shortenViolation } from './shorten.ts';
@@ -58,7 +57,7 @@ export function checkLinearizability<State, Operation, Outcome>(
   const order: number[] = [];
   let steps = 0;
   let undecided: Linearizability<Operation, Outcome> | null = null;
-  for (const [part, indices] of groupBy(history.keys(), (index) => model.part?.(history[index].operation) ?? '')) {
+  for (const [part, indices] of Map.groupBy(history.keys(), (index) => model.part?.(history[index].operation) ?? '')) {
     const operations = indices.map((index) => history[index]);
     const found = findOrder(model, operations, budget);
     steps += found.steps;

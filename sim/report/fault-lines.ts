@@ -1,5 +1,4 @@
 /** The lines about the ends and the repairs of faults, for the report's timeline and both UIs. */
-import { groupBy } from '../base/collections.ts';
 import { BY_CHURN } from '../engine/observer.ts';
 import { FAULTS } from '../faults/kinds.ts';
 import type { Moment } from '../observers/recovery/fault-log.ts';
@@ -53,7 +52,7 @@ function describeEnd({ name, ended, firings }: FaultSpan, simulation: Simulation
 /** A fault within churn may have the same repair as the churn. */
 function listRepairs(incidents: readonly Incident[], { nowUs, events }: Simulation): readonly FaultLine[] {
   const damaged = incidents.filter(({ repair }) => repair === 'done' || repair === 'open');
-  return [...groupBy(damaged, ({ repairedUs }) => repairedUs)].map(([us, [{ state, repairedEvent }]]) => {
+  return [...Map.groupBy(damaged, ({ repairedUs }) => repairedUs)].map(([us, [{ state, repairedEvent }]]) => {
     const detail = state ? `: ${state}` : '';
     return us === null
       ? toLine('unrepaired', { us: nowUs, event: events }, `not repaired${detail}`)

@@ -1,5 +1,5 @@
 /** Each fault of a run, from its first firing to its end, with its name. `incidents.ts` makes rows of them. */
-import { groupBy, sumOf } from '../base/collections.ts';
+import { sumOf } from '../base/collections.ts';
 import { formatNumber } from '../base/format.ts';
 import { BY_CHURN } from '../engine/observer.ts';
 import { endsFaults, FAULTS } from '../faults/kinds.ts';
@@ -27,7 +27,7 @@ export interface FaultSpan {
 
 /** In order of time. The end of a timed fault is a span too, since a restart may need a repair of its own. */
 export function listFaultSpans(simulation: Simulation): readonly FaultSpan[] {
-  const byFault = groupBy(simulation.observers.faultLog.firings, ({ fault }) => fault);
+  const byFault = Map.groupBy(simulation.observers.faultLog.firings, ({ fault }) => fault);
   const spans = [...byFault.values()].map((firings) => toSpan(firings, simulation));
   const returns = spans.flatMap((span) => toReturn(span, simulation));
   return [...spans, ...returns].sort((a, b) => a.began.us - b.began.us);

@@ -2,7 +2,6 @@
 
 import type { Shell } from '../../../cli/shell/shell.ts';
 import packageJson from '../../../package.json' with { type: 'json' };
-import { groupBy } from '../../../sim/base/collections.ts';
 import { escapeLine } from '../../../sim/base/escape.ts';
 import { counted } from '../../../sim/base/format.ts';
 import { hasOtherMetrics } from '../run.ts';
@@ -36,7 +35,7 @@ export function noteChangedRuns(
     const differs = now.fingerprint !== line.fingerprint || isWithheld || hasOtherMetrics(line, now, measured);
     return differs ? { version: line.version, run: now.run } : [];
   });
-  for (const [version, lines] of groupBy(changed, (line) => line.version)) {
+  for (const [version, lines] of Map.groupBy(changed, (line) => line.version)) {
     const count = `${new Set(lines.map(({ run }) => run)).size} of ${counted(runs.size, 'run')}`;
     const change = `results of ${count} have changed since ${version ? `version ${version}` : 'an earlier version'}`;
     results.notes.push(`The ${change}.`);

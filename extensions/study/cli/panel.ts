@@ -1,7 +1,6 @@
 /** A single measure or a curve for a terminal, with its plot. */
 
 import type { Palette } from '../../../cli/shell/terminal.ts';
-import { groupBy } from '../../../sim/base/collections.ts';
 import type { Curve } from '../curves.ts';
 import type { Panel } from '../panels.ts';
 import { PROVISIONAL } from './plot-notes.ts';
@@ -18,7 +17,7 @@ const MAX_ROWS = { 'over time': 15, cdf: 10, histogram: Infinity };
 export function curveLines(curve: Curve, palette: Palette, width: number): readonly string[] {
   if (curve.rows.length === 0)
     return [palette.heading(curve.name), '  No run has values for single operations or processes.'];
-  const rows = [...groupBy(curve.rows, ({ cell }) => cell).values()].flatMap((all) =>
+  const rows = [...Map.groupBy(curve.rows, ({ cell }) => cell).values()].flatMap((all) =>
     selectPoints(
       all.map(({ estimate }) => estimate?.mean ?? Number.NaN),
       MAX_ROWS[curve.form],

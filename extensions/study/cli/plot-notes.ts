@@ -1,5 +1,5 @@
 /** The caption of a plot: what it shows, and which data is missing or doubtful. */
-import { groupBy, sumOf } from '../../../sim/base/collections.ts';
+import { sumOf } from '../../../sim/base/collections.ts';
 import { counted, formatShare } from '../../../sim/base/format.ts';
 import { type Curve, isCurve } from '../curves.ts';
 import { displayEstimate } from '../format.ts';
@@ -62,7 +62,7 @@ function describeMarks(panel: Panel): string {
 }
 
 function noteHiddenValues({ rows, form }: Curve): readonly string[] {
-  const shares = [...groupBy(rows, ({ cell }) => cell).values()].map((own) => {
+  const shares = [...Map.groupBy(rows, ({ cell }) => cell).values()].map((own) => {
     const hidden = own.filter(({ x }) => x <= 0);
     return sumOf(form === 'cdf' ? hidden.slice(-1) : hidden, ({ estimate }) => estimate?.mean ?? 0);
   });

@@ -4,7 +4,6 @@
  * happened during the lookup, however long the run is.
  */
 
-import { groupBy } from '../../../sim/protocol.ts';
 import { between, countBelow, successorIndex } from '../identifiers.ts';
 import type { Peer } from '../state.ts';
 
@@ -77,7 +76,7 @@ export function hasLostSuccessors({ members, changes }: MembershipTimeline, coun
     else if (change.joined) ring.splice(countBelow(ring, change.peer.id), 1);
     else restore(change.peer);
     if (change.before?.crashed && change.before.atUs === change.atUs) continue;
-    const gaps = groupBy(victims, ({ id }) => successorIndex(ring, id));
+    const gaps = Map.groupBy(victims, ({ id }) => successorIndex(ring, id));
     if (ring.length > 0 && [...gaps.values()].some((gap) => gap.length >= count)) return true;
     victims.forEach(restore);
     victims = [];

@@ -1,5 +1,4 @@
 /** A peer's files as a sorted list: by key, then by name. These functions send no messages. */
-import { groupBy } from '../../../sim/protocol.ts';
 import { type Directory, NONE, type SharedFile } from '../state.ts';
 
 export function byKey(a: SharedFile, b: SharedFile): number {
@@ -71,7 +70,7 @@ function withFile(store: readonly SharedFile[], file: SharedFile): readonly Shar
 /** The store without these files, but with later versions; the same object if nothing changes. */
 export function withoutFiles(store: readonly SharedFile[], files: readonly SharedFile[]): readonly SharedFile[] {
   if (files.length === 0) return store;
-  const byName = groupBy(files, ({ name }) => name);
+  const byName = Map.groupBy(files, ({ name }) => name);
   const kept = store.filter((stored) => !byName.get(stored.name)?.some((file) => covers(file, stored)));
   return kept.length === store.length ? store : kept;
 }

@@ -20,7 +20,7 @@
  *   it the same rumor in one cycle were both useful.
  * - A peer that is infected in one cycle spreads the rumor from the next cycle on.
  */
-import { type Address, groupBy } from '../../../sim/protocol.ts';
+import { type Address } from '../../../sim/protocol.ts';
 import { find } from '../by-origin.ts';
 import type { Feedback, GossipMessage } from '../messages.ts';
 import { type AgedMetadata, isNewer, isSame, type Metadata } from '../metadata.ts';
@@ -89,7 +89,7 @@ export function respondToPull(
   if (spread.length === 0) return state;
   let { hot } = state;
   const news: HotRumor[] = [];
-  const byOrigin = groupBy(received, ({ metadata }) => metadata.origin);
+  const byOrigin = Map.groupBy(received, ({ metadata }) => metadata.origin);
   for (const rumor of spread) {
     const isKnown = byOrigin.get(rumor.origin)?.some(({ metadata }) => isSame(metadata, rumor));
     if (isKnown) hot = recordContact(hot, rumor.origin, false);

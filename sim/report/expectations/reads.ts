@@ -1,5 +1,5 @@
 /** Calls a property once more, on a world that notes what the property reads. */
-import { groupBy, indices, mapValues } from '../../base/collections.ts';
+import { indices, mapValues } from '../../base/collections.ts';
 import type { ResultSelection } from '../../contract/names.ts';
 import { checkProperty } from '../../contract/violation.ts';
 import type { OperationRecord, ProcessView, World } from '../../contract/world.ts';
@@ -93,7 +93,7 @@ function watchWorld({ world, plan }: Simulation, reads: Reads, operationKind: st
 }
 
 function takeLatest(records: readonly OperationRecord[]): readonly OperationRecord[] {
-  const groups = groupBy(records, ({ operation, outcome }) => `${operation.kind} ${outcome?.kind}`);
+  const groups = Map.groupBy(records, ({ operation, outcome }) => `${operation.kind} ${outcome?.kind}`);
   const kept = new Set([...groups.values()].flatMap((alike) => alike.slice(-MAX_ALIKE)));
   return records.filter((record) => kept.has(record));
 }

@@ -3,7 +3,6 @@
  * successes, so a verdict without these operations would flatter the system. The run goes on as in a
  * cool-down until each of them has ended or is overdue. It is read there, and returns to its end.
  */
-import { groupBy } from '../../base/collections.ts';
 import { counted } from '../../base/format.ts';
 import { formatDuration, SECOND } from '../../base/time.ts';
 import { explainUnavailable, listHostedCode } from '../../contract/hosting.ts';
@@ -59,7 +58,9 @@ export function listAwaited(
 export function describeAwaited(awaited: readonly Awaited[], { system }: Plan): string {
   const describe = (kind: string, count: number) =>
     counted(count, `unfinished ${nameOperation(kind)}`, `unfinished ${system.operations[kind]?.plural ?? kind}`);
-  return [...groupBy(awaited, ({ kind }) => kind)].map(([kind, { length }]) => describe(kind, length)).join(' and ');
+  return [...Map.groupBy(awaited, ({ kind }) => kind)]
+    .map(([kind, { length }]) => describe(kind, length))
+    .join(' and ');
 }
 
 /** @param simulation a finished run. @param read is called while the run is at its later end. */

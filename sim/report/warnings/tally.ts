@@ -1,5 +1,4 @@
 /** Counts the warnings of many runs, for a search or a cell of a study. */
-import { groupBy } from '../../base/collections.ts';
 import { type Warning, type WarningKind, warningKey } from './table.ts';
 
 /** The runs that have warnings with one key. */
@@ -17,7 +16,7 @@ export class WarningTally {
   private readonly byKey = new Map<string, WarnedRuns>();
 
   add(seed: number, warnings: readonly Warning[]): void {
-    for (const [key, examples] of groupBy(warnings, warningKey)) {
+    for (const [key, examples] of Map.groupBy(warnings, warningKey)) {
       const known = this.byKey.get(key);
       const first = known === undefined || seed < known.seed ? { key, kind: examples[0].kind, seed, examples } : known;
       this.byKey.set(key, { ...first, runs: (known?.runs ?? 0) + 1 });

@@ -1,5 +1,4 @@
 import { distance } from 'fastest-levenshtein';
-import { groupBy } from '../../base/collections.ts';
 
 /** The known name that is most similar to a mistyped one, or null. Ignores case and separators. */
 export function nearest(found: string, known: readonly string[]): string | null {
@@ -19,7 +18,7 @@ export function nearest(found: string, known: readonly string[]): string | null 
 
 /** The nearest name of a process: `n7` for `n99`, if the last one is n7, and `superpeer-1` for `sp1`. */
 export function nearestName(found: string, names: readonly string[]): string | null {
-  const byStem = groupBy(names, withoutNumbers);
+  const byStem = Map.groupBy(names, withoutNumbers);
   const own = withoutNumbers(found);
   // A name with a number means one process, and one without it may mean a whole role.
   const stems = [...byStem].filter(([stem, [name]]) => (stem === name) === (own === found)).map(([stem]) => stem);

@@ -2,7 +2,6 @@
  * The names that a scenario can use for processes: those of the start, and those of processes that
  * may join later.
  */
-import { groupBy } from '../../base/collections.ts';
 import type { ProcessSpec } from '../../contract/system.ts';
 import { nearest, nearestName, withoutNumbers } from '../errors/nearest.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
@@ -133,7 +132,7 @@ export class ProcessNames {
 
   /** The names of all processes, roles, groups and regions, in one line. */
   describe(): string {
-    const series = [...groupBy(this.processes, (name) => name.replace(/\d+$/, '')).values()];
+    const series = [...Map.groupBy(this.processes, (name) => name.replace(/\d+$/, '')).values()];
     const texts = series.map((names) => (names.length > 2 ? `${names[0]} to ${names.at(-1)}` : names.join(', ')));
     const shown = texts.length > MAX_SERIES ? [...texts.slice(0, MAX_SERIES), '…'] : texts;
     const roles = Object.keys(this.plan.system.roles).filter(

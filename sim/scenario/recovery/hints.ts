@@ -1,6 +1,5 @@
 /** Turns the results of error recovery into problems with hints and notes. */
 
-import { groupBy } from '../../base/collections.ts';
 import type { System } from '../../contract/system.ts';
 import { descriptionOf, fieldsAt, type Schema, schemasAt } from '../errors/fields.ts';
 import { addIssue, type Issue, isUnknownKey } from '../errors/issues.ts';
@@ -40,7 +39,7 @@ export function addDiagnoses(
   // One corrected line stands for all corrections that it shows.
   const withLine = diagnoses.filter(hasLine);
   const masked = withLine.length === 0 ? final : maskInvalid(final, findIssues(schema, final), later);
-  const groups = groupBy(diagnoses, (each) => withLine.find((first) => shows(first, each, final)) ?? each);
+  const groups = Map.groupBy(diagnoses, (each) => withLine.find((first) => shows(first, each, final)) ?? each);
   for (const [diagnosis, shown] of groups) {
     const { issue, root, correction } = diagnosis;
     const problem = describeIssue(diagnosis, schema, system, problems.file);

@@ -1,6 +1,6 @@
 /** How well a guessed key matches a key of the schema: by its spelling, or by its words. */
 import { distance } from 'fastest-levenshtein';
-import { groupBy, sumOf } from '../../base/collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import { normalizeName } from '../errors/nearest.ts';
 
 /** Scores. A match by words has at most 1, and one below `LIKELY` is not worth showing. */
@@ -110,7 +110,7 @@ const SYNONYMS = [
   'title name description',
 ].map((group) => group.split(' ').map(stem));
 
-const RELATED = groupBy(
+const RELATED = Map.groupBy(
   [
     ...SYNONYMS.flatMap((group) => group.map((word) => ({ word, group }))),
     // Only in this direction, because the key `from` is usually a time.

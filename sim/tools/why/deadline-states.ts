@@ -1,6 +1,6 @@
 /** For a missed deadline: the states at that time, since when they have not changed, and which messages still repeat. */
 
-import { groupBy, indices, maxOf } from '../../base/collections.ts';
+import { indices, maxOf } from '../../base/collections.ts';
 import { formatFlow, formatFlowWithin } from '../../base/flow-style.ts';
 import { formatDuration } from '../../base/time.ts';
 import type { Address } from '../../contract/protocol-types.ts';
@@ -41,7 +41,7 @@ export function describeStates(runner: CounterfactualRunner, subject: Subject): 
   const readState = (address: Address) =>
     run.world.alive(address) ? selectFields(run.world.process(address).state, runner, subject) : null;
   const all = [...new Set([...subject.processes, ...others])].filter((each) => readState(each)?.length !== 0);
-  const groups = [...groupBy(all, (address) => formatFlow(readState(address))).values()].slice(0, MAX_STATES);
+  const groups = [...Map.groupBy(all, (address) => formatFlow(readState(address))).values()].slice(0, MAX_STATES);
   const describe = (address: Address) => {
     const fields = readState(address);
     if (fields === null) return 'not running';
@@ -119,7 +119,7 @@ function findLoop(patterns: readonly Pattern[], fromUs: number, processes: reado
     .flatMap(({ steps }) => steps)
     .filter(({ fact }) => messageOf(fact) !== null && processesOf(fact).some((each) => processes.includes(each)))
     .sort(byTime);
-  const kinds = groupBy(messages, ({ fact }) => `${fact.what} ${processesOf(fact)} ${kindOf(messageOf(fact))}`);
+  const kinds = Map.groupBy(messages, ({ fact }) => `${fact.what} ${processesOf(fact)} ${kindOf(messageOf(fact))}`);
   const repeated = [...kinds.values()]
     .reverse()
     .map((steps) => steps.filter(({ step }) => step.event.timeUs > fromUs))

@@ -3,7 +3,7 @@
  * the one that stores a duplicate. A faulty step, a fault and a lost packet always keep their lines.
  */
 
-import { groupBy, sumOf } from '../../base/collections.ts';
+import { sumOf } from '../../base/collections.ts';
 import { counted } from '../../base/format.ts';
 import { formatDuration } from '../../base/time.ts';
 
@@ -67,7 +67,7 @@ function joinDetail(similar: readonly UnfoldedLine[], index: number): readonly s
 function omitRepetitions(lines: readonly UnfoldedLine[]): readonly UnfoldedLine[] {
   if (lines.length <= MAX_UNFOLDED) return lines;
   const keyOf = (line: UnfoldedLine) => (standsAlone(line) ? line : [line.text, ...line.details].join('\n'));
-  const equal = groupBy(lines, keyOf);
+  const equal = Map.groupBy(lines, keyOf);
   return lines.flatMap((line) => {
     const [first, ...later] = equal.get(keyOf(line)) ?? [];
     const omitted = later.slice(0, -1);
