@@ -1,4 +1,5 @@
 /** The clocks of a process. Code takes no time, and the time zone is UTC. */
+/// <reference lib="esnext.temporal" />
 import { randomInt } from './random.ts';
 
 /** What `Date` shows when a run starts: 1 January 2025. */
@@ -63,6 +64,21 @@ export function installDate(): void {
   globalThis.Date = prototype.constructor = new Proxy(NativeDate, {
     construct: (target, args, subclass) => Reflect.construct(target, [toTime(args)], subclass),
     apply: () => new NativeDate(readWallMs()).toString(),
+  });
+}
+
+/** A build of Node may lack `Temporal`. */
+export function installTemporal(): void {
+  if (typeof Temporal === 'undefined') return;
+  const instant = () => Temporal.Instant.fromEpochMilliseconds(readWallMs());
+  const inZone = (zone: Temporal.TimeZoneLike = 'UTC') => instant().toZonedDateTimeISO(zone);
+  Object.assign(Temporal.Now, {
+    instant,
+    timeZoneId: () => 'UTC',
+    zonedDateTimeISO: inZone,
+    plainDateTimeISO: (zone?: Temporal.TimeZoneLike) => inZone(zone).toPlainDateTime(),
+    plainDateISO: (zone?: Temporal.TimeZoneLike) => inZone(zone).toPlainDate(),
+    plainTimeISO: (zone?: Temporal.TimeZoneLike) => inZone(zone).toPlainTime(),
   });
 }
 

@@ -1,6 +1,6 @@
 /** The globals of a realm: what a new one lacks, and what is not deterministic in it. */
 
-import { installDate, performance } from './clock.ts';
+import { installDate, installTemporal, performance } from './clock.ts';
 import { structuredClone } from './clone.ts';
 import { queueMicrotask, timerFunctions } from './event-loop.ts';
 import { tick } from './guard.ts';
@@ -49,6 +49,7 @@ function defineLazyGlobal(name: string, get: () => unknown): void {
 export function installGlobals(): void {
   installStacks();
   installDate();
+  installTemporal();
   fixLocale();
   trackRejections();
   makeWebAssemblySynchronous();

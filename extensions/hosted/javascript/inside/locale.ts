@@ -46,6 +46,14 @@ export function fixLocale(): void {
   for (const { prototype } of [Number, BigInt]) wrap(prototype, 'toLocaleString', forNumbers);
   for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'])
     wrap(Date.prototype, name, forDates);
+  if (typeof Temporal !== 'undefined') {
+    const { Instant, PlainDate, PlainDateTime, PlainMonthDay, PlainTime, PlainYearMonth } = Temporal;
+    for (const { prototype } of [Instant, PlainDate, PlainDateTime, PlainMonthDay, PlainTime, PlainYearMonth])
+      wrap(prototype, 'toLocaleString', forDates);
+    // These take no time zone.
+    for (const { prototype } of [Temporal.Duration, Temporal.ZonedDateTime])
+      wrap(prototype, 'toLocaleString', forNumbers);
+  }
   wrap(String.prototype, 'localeCompare', ([other, ...rest]) => [other, ...forOrder(rest)]);
   for (const name of ['toLocaleLowerCase', 'toLocaleUpperCase'])
     wrap(String.prototype, name, ([locales]) => [Intl.getCanonicalLocales(locales as string)[0] ?? LOCALE]);

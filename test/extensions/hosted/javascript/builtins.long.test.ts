@@ -59,6 +59,9 @@ test("the locale is en-US, whatever the computer's is", () => {
     root,
     `for (const locales of [undefined, [], 'zz', ['und']]) {
     console.log([1234.5, 1234n, new Date(0)].toLocaleString(locales), 'i'.toLocaleUpperCase(locales), 'ç'.localeCompare('cz', locales));
+    const zoned = new Temporal.ZonedDateTime(0n, 'UTC');
+    const times = [zoned, zoned.toPlainDate(), zoned.toPlainTime(), zoned.toPlainDateTime(), Temporal.Duration.from('P2D')];
+    console.log(times.map((time) => time.toLocaleString(locales)).join());
     for (const name of Object.getOwnPropertyNames(Intl).filter((name) => Intl[name].supportedLocalesOf).sort())
       console.log(new Intl[name](locales, name === 'DisplayNames' ? { type: 'region' } : {}).resolvedOptions().locale.slice(0, 2)) }`,
   );
@@ -106,6 +109,23 @@ describe('clocks', () => {
     const source = `const date = new Date(); console.log(date.getHours(), date.toLocaleString('sv'),
       new Intl.DateTimeFormat('sv', { dateStyle: 'short', timeStyle: 'short' }).format())`;
     expect(run(source).lines).toEqual(['0 2025-01-01 00:00:00 2025-01-01 00:00']);
+  });
+
+  test("Temporal shows virtual time in UTC, whatever the computer's time zone is", () => {
+    vi.stubEnv('TZ', 'Asia/Tokyo');
+    const source = `setTimeout(() => {
+      for (const name of Object.getOwnPropertyNames(Temporal.Now).sort()) console.log(String(Temporal.Now[name]()));
+      console.log(String(Temporal.Now.plainTimeISO('Europe/Madrid')), Temporal.Now.instant().toLocaleString('sv'));
+    }, 50_000)`;
+    expect(run(source).lines).toEqual([
+      '2025-01-01T00:00:50Z',
+      '2025-01-01',
+      '2025-01-01T00:00:50',
+      '00:00:50',
+      'UTC',
+      '2025-01-01T00:00:50+00:00[UTC]',
+      '01:00:50 2025-01-01 00:00:50',
+    ]);
   });
 
   test('a loop that waits for the clock ends', () => {
