@@ -23,10 +23,7 @@ export function expandWildcards(pattern: string, env: Shell['env']): readonly st
 }
 
 function matchesName(name: string, pattern: string): boolean {
-  const source = pattern
-    .replace(/[.+^${}()|[\]\\]/g, '\\$&')
-    .replaceAll('?', '.')
-    .replaceAll('*', '.*');
+  const source = RegExp.escape(pattern).replaceAll('\\?', '.').replaceAll('\\*', '.*');
   const isHidden = name.startsWith('.') && !pattern.startsWith('.');
   return !isHidden && new RegExp(`^${source}$`).test(name);
 }

@@ -3,8 +3,6 @@
  * in silence, such as the entries of a Map, is refused. This file runs inside the realm.
  */
 
-const HEX = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));
-
 /** @throws TypeError if a part of it cannot be copied. */
 export function encode(value: unknown): string {
   return JSON.stringify(value, replace);
@@ -17,7 +15,7 @@ export function decode(text: string): unknown {
 function replace(this: Record<string, unknown>, key: string, converted: unknown): unknown {
   // A Buffer has a `toJSON`, which has already converted it.
   const value = this[key];
-  if (value instanceof Uint8Array) return { $bytes: toHex(value) };
+  if (value instanceof Uint8Array) return { $bytes: value.toHex() };
   const found = describeUnsupported(converted);
   if (found === null) return converted;
   throw new TypeError(`found ${found} in "${key}", expected JSON values or a Uint8Array`);
@@ -29,12 +27,6 @@ function describeUnsupported(value: unknown): string | null {
   if (typeof value !== 'object' || value === null) return null;
   // Map, Set, Promise, ArrayBuffer and the other typed arrays have such a tag.
   return Symbol.toStringTag in value ? `an instance of ${value[Symbol.toStringTag]}` : null;
-}
-
-function toHex(bytes: Uint8Array): string {
-  let text = '';
-  for (const byte of bytes) text += HEX[byte];
-  return text;
 }
 
 function revive(_key: string, value: unknown): unknown {

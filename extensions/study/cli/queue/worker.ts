@@ -42,10 +42,7 @@ export async function worker(url: string, options: WorkerOptions, shell: Shell):
   // A run can end before all connections are ready, and its progress must not precede the first line.
   let showsProgress = false;
   const text = () => `${counted(ended, 'run')} for ${server.name}`;
-  let fail: (error: InputError) => void = () => {};
-  const failed = new Promise<InputError>((resolve) => {
-    fail = resolve;
-  });
+  const { promise: failed, resolve: fail } = Promise.withResolvers<InputError>();
   const onError = (task: RunTask) => (error: Error) => {
     // The study would submit a failed job again and again.
     if (!(error instanceof InputError)) return abortedResult(task, error.message);

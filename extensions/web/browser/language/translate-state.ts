@@ -98,7 +98,7 @@ export function translateRichText(words: RichText): RichText {
 /** Colours the first occurrence of the part as whole words. */
 function applyColour(words: RichText, part: Exclude<RichText[number], string>): RichText {
   const [text] = part;
-  const alone = new RegExp(`(?<![\\p{L}\\d-])${text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')}(?![\\p{L}\\d-])`, 'u');
+  const alone = new RegExp(`(?<![\\p{L}\\d-])${RegExp.escape(text)}(?![\\p{L}\\d-])`, 'u');
   const index = text === '' ? -1 : words.findIndex((each) => typeof each === 'string' && alone.test(each));
   const plain = words[index];
   if (typeof plain !== 'string') return words;
