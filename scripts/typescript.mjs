@@ -1,5 +1,5 @@
-// `node --import ./scripts/typescript.mjs` runs the sources as they are. `--import tsx` does it too, but on
-// Node 20 not in threads.
+// `node --import ./scripts/typescript.mjs` runs the sources as they are. Node's own type stripping is not
+// enough: the dashboard has JSX, and the examples import `peerscope` through the paths of `tsconfig.json`.
 import { register } from 'tsx/esm/api';
 
 register();

@@ -18,8 +18,8 @@ import { type EndSignal, type Shell, withSignalHandler } from '../shell/shell.ts
 const MAX_ATTEMPTS = 3;
 
 /**
- * Node gives a thread with a full heap 16 MiB more, in which it must end. With Node 24's larger young
- * generation, one scavenge can promote more than that, and abort the whole process. This is Node 20's.
+ * Node gives a thread with a full heap 16 MiB more, in which it must end. With the default size of
+ * the young generation, one scavenge can promote more than that, and abort the whole process.
  */
 const YOUNG_GENERATION_MIB = 48;
 

@@ -38,7 +38,7 @@ export async function loadRevision(revision: string, repository = PROJECT): Prom
     write: false,
     format: 'esm',
     platform: 'node',
-    target: 'node20.20',
+    target: 'node26',
     logLevel: 'silent',
     plugins: [fromGit(files)],
     // Packages in CommonJS load Node's modules with `require`.

@@ -34,7 +34,7 @@ const TOOLS = ['@types/node', 'typescript', 'vitest'] as const;
 
 const TSCONFIG = {
   compilerOptions: {
-    target: 'es2023',
+    target: 'es2025',
     module: 'nodenext',
     strict: true,
     noEmit: true,
@@ -43,10 +43,6 @@ const TSCONFIG = {
     types: ['node'],
   },
 };
-
-const VITEST_CONFIG = `// Without this file, Vitest would use the configuration of a folder above this one.
-export default {};
-`;
 
 const GITIGNORE = `node_modules/
 # What commands and tests write.
@@ -85,7 +81,7 @@ function createFiles(name: string, template: Template): Files {
     ...readExample(template.example),
     '.gitignore': GITIGNORE,
     'package.json': jsonText(createManifest(name, template, path)),
-    ...(template.systems === null ? {} : { 'tsconfig.json': jsonText(TSCONFIG), 'vitest.config.ts': VITEST_CONFIG }),
+    ...(template.systems === null ? {} : { 'tsconfig.json': jsonText(TSCONFIG) }),
     [path]: tarball.content,
   };
 }
@@ -110,6 +106,7 @@ function createManifest(name: string, { scripts, systems }: Template, tarball: s
     name: name.toLowerCase().replace(/[^a-z0-9-]+/g, '-'),
     private: true,
     type: 'module',
+    engines: packageJson.engines,
     scripts,
     ...(systems === null ? {} : { peerscope: { systems } }),
     devDependencies: { peerscope: `file:${tarball}`, ...(systems === null ? {} : tools) },

@@ -32,8 +32,7 @@ export class CodeCache {
   constructor(url, source, name) {
     this.#fileName = `${name}-${this.#tag}`;
     this.#url = url;
-    // Node has this since 20.15. Before that, there is no cache.
-    this.#sourceChecksum = crc32?.(source, crc32(url));
+    this.#sourceChecksum = crc32(source, crc32(url));
   }
 
   /** V8's data; undefined if there is none, or if it is stale or damaged. */
@@ -53,7 +52,7 @@ export class CodeCache {
   /** @param {import('node:vm').Script} script @param {string} use */
   update(script, use) {
     const uses = script.cachedDataRejected ? [] : this.#uses;
-    if (crc32 === undefined || uses.includes(use) || uses.length >= MAX_USES) return;
+    if (uses.includes(use) || uses.length >= MAX_USES) return;
     const content = Buffer.concat([Buffer.from(`${JSON.stringify([...uses, use])}\n`), script.createCachedData()]);
     if (cachedDataVersionTag() !== this.#tag) return;
     const checksum = Buffer.alloc(CHECKSUM_BYTES);

@@ -1,7 +1,7 @@
 // Runs the script of a bundle (`build.mjs`), once in each thread. A copy of this file lies beside it.
 //
-// Node 20 can cache the compiled code of a script, but not of a module. And Node's own cache (22 and later)
-// holds only what was compiled while loading, not the functions that a run calls.
+// Node's own cache (`module.enableCompileCache`) holds only what was compiled while loading, not the
+// functions that a run calls. So this one is ours, and it needs a script in place of a module.
 
 import { createRequire } from 'node:module';
 import { CodeCache } from './code-cache.mjs';

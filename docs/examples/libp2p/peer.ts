@@ -1,5 +1,4 @@
 // Each node runs libp2p with TCP, Noise, Yamux and gossipsub, and subscribes to one topic.
-import './with-resolvers.ts';
 import { createHash } from 'node:crypto';
 import { lookup } from 'node:dns/promises';
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys';

@@ -7,7 +7,7 @@ export const PRELUDE_BUILD = {
   bundle: true,
   format: 'cjs',
   platform: 'browser',
-  target: 'node20.20',
+  target: 'node26',
   // What the package readable-stream imports. It gets the realm's modules of these names.
   // Without the wildcard, `events/events.js` would be external too.
   external: ['abort-controller', 'buffer', '*events', 'process', 'string_decoder'],

@@ -56,7 +56,7 @@ async function findWords(code: Code, folder: string): Promise<readonly string[]>
   }
 }
 
-/** Node 20 runs no TypeScript. */
+/** Node's own type stripping refuses some programs that run in a simulation, such as one with an enum. */
 async function bundleTypeScript({ name, path }: Code, outfile: string): Promise<string> {
   const { build } = await import('esbuild');
   const js = `const require = process.getBuiltinModule('node:module').createRequire(${JSON.stringify(path)});`;

@@ -88,7 +88,7 @@ export async function buildAsset(
     minify: true,
     format: 'iife',
     platform: 'browser',
-    target: 'es2023',
+    target: 'es2025',
     jsx: 'automatic',
     legalComments: 'none',
     plugins: [englishOnly],

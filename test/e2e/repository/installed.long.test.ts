@@ -77,13 +77,6 @@ test('an optional package may be absent, but not of another version', () => {
   expect(write({ a, pin }, { a, pin: b })).toMatch('pin is not the locked version');
 });
 
-test('the binary of Vitest, which npm skips on some versions of Node, is installed after an upgrade', () => {
-  const wanted = { '@rolldown/binding-here': pin, '@rolldown/binding-elsewhere': pin };
-  expect(write(wanted, {})).toMatch('Vitest');
-  expect(reasonToInstall(repository.path, 'run')).toBeUndefined();
-  expect(write(wanted, { '@rolldown/binding-here': pin })).toBeUndefined();
-});
-
 test.each([
   ['run', undefined],
   ['pack', 'node_modules/b is missing'],
@@ -207,28 +200,16 @@ const pretendNode = (version: string) =>
   `data:text/javascript,Object.defineProperty(process.versions,'node',{value:'${version}'})`;
 
 test.each([
-  ['18.20.5', 2, true],
-  ['20.11.0', 0, true],
-  ['20.20.0', 0, false],
-  ['22.0.0', 0, false],
-])('Node %s gives exit code %i, with a message: %s', (version, code, hasMessage) => {
+  ['20.20.0', 2],
+  ['25.9.0', 2],
+  ['26.0.0', 0],
+  ['100.0.0', 0],
+])('Node %s gives exit code %i, and a message only if it is too old', (version, code) => {
   const args = ['--import', pretendNode(version), 'scripts/ensure-installed.mjs'];
   const { status, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
   expect(status).toBe(code);
-  expect(stderr.includes(`needs Node 20.20 or newer, and this is Node ${version}`)).toBe(hasMessage);
-});
-
-test.each([
-  ['21.7.3', ['--tests'], 2, true],
-  ['22.11.0', ['--tests'], 2, true],
-  ['22.11.0', [], 0, true],
-  ['22.12.0', ['--tests'], 0, false],
-])('Node %s with %j gives exit code %i, and names the Node for the tests: %s', (version, flags, code, hasMessage) => {
-  const { path, remove } = smallRepository(['scripts'], { 'node_modules/.package-lock.json': '{ "packages": {} }' });
-  const args = ['--import', pretendNode(version), 'scripts/ensure-installed.mjs', ...flags];
-  const { status, stderr } = spawnSync(process.execPath, args, { cwd: path, encoding: 'utf8' });
-  remove();
-  expect([status, stderr.includes('22.12 or newer')]).toEqual([code, hasMessage]);
+  const message = `Peerscope needs Node 26 or newer, and this is Node ${version}.`;
+  expect(stderr.split('\n')[0]).toBe(code === 0 ? '' : message);
 });
 
 test('this repository is installed, which costs each run of a user two files and one look at each package', () => {

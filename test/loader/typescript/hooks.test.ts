@@ -59,12 +59,10 @@ describe("Node's hooks", () => {
     expect({ ...(await import(`data:text/javascript,${encodeURIComponent(String(source))}`)) }).toEqual(exports);
   });
 
-  test('find what Node does not find, and otherwise keep its error', async () => {
+  test('find what Node does not find, and otherwise keep its error', () => {
     const strict = (url: string) => ({ url: new URL(url).href });
-    for (const next of [strict, async (url: string) => strict(url)]) {
-      expect(await resolve('./data', context, next)).toEqual({ url: urlOf('data.json') });
-      await expect(async () => resolve('./none', context, next)).rejects.toThrow('Invalid URL');
-    }
+    expect(resolve('./data', context, strict)).toEqual({ url: urlOf('data.json') });
+    expect(() => resolve('./none', context, strict)).toThrow('Invalid URL');
   });
 
   test('load TypeScript, and leave the rest to Node', () => {
@@ -96,11 +94,8 @@ describe('in a project with aliases', () => {
   });
 });
 
-test.each([[['require', 'node']], [new Set(['require'])]])(
-  '`require` is left to Node, with the conditions %o',
-  (conditions) => {
-    const context = { conditions, importAttributes: {}, parentURL: importer, format: undefined };
-    expect(resolve('./plain.js', context, (url) => ({ url }))).toEqual({ url: './plain.js' });
-    expect(load(urlOf('data.json'), context, () => ({ format: 'json' }))).toEqual({ format: 'json' });
-  },
-);
+test('`require` is left to Node', () => {
+  const context = { conditions: ['require', 'node'], importAttributes: {}, parentURL: importer, format: undefined };
+  expect(resolve('./plain.js', context, (url) => ({ url }))).toEqual({ url: './plain.js' });
+  expect(load(urlOf('data.json'), context, () => ({ format: 'json' }))).toEqual({ format: 'json' });
+});

@@ -5,7 +5,6 @@
  */
 
 import { getNowUs } from './clock.ts';
-import { DISPOSE } from './dispose.ts';
 import { hasEnded, reportRejection, reportUncaught } from './ending.ts';
 import { countJob } from './guard.ts';
 import { requireType } from './node/errors.ts';
@@ -156,7 +155,7 @@ class Timeout extends Handle {
     return this.refresh();
   }
 
-  [DISPOSE](): void {
+  [Symbol.dispose](): void {
     this.close();
   }
 
@@ -186,7 +185,7 @@ class Immediate extends Handle {
     immediates.push(this);
   }
 
-  [DISPOSE](): void {
+  [Symbol.dispose](): void {
     this.isCleared = true;
   }
 }

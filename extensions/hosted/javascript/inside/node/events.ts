@@ -1,5 +1,4 @@
 /** The module `events`: what Node has added since the npm package. */
-import { DISPOSE } from '../dispose.ts';
 import { queueMicrotask } from '../event-loop.ts';
 import { withRefusals } from '../refusals.ts';
 import { type AbortSignal, EventTarget, listListeners, UNSTOPPABLE } from '../web/events.ts';
@@ -107,7 +106,7 @@ export function addAbortListener(signal: AbortSignal, listener: () => void): obj
   requireType('listener', listener, 'function');
   if (signal.aborted) queueMicrotask(listener);
   else signal.addEventListener('abort', listener, { once: true, [UNSTOPPABLE]: true });
-  return { [DISPOSE]: () => signal.removeEventListener('abort', listener) };
+  return { [Symbol.dispose]: () => signal.removeEventListener('abort', listener) };
 }
 
 /** An event target never warns, so its limit is only stored. */

@@ -9,6 +9,7 @@ import { randomInt } from '../random.ts';
 import { makeRefusal } from '../refusals.ts';
 import { getOutput, getStdin } from './stdio.ts';
 
+/** Libraries choose their code by this number, so another one would change stored runs. */
 const VERSION = '20.20.0';
 
 function emitWarning(warning: string | Error, kind?: string | { type?: string; code?: string }, code?: string): void {
