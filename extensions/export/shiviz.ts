@@ -5,6 +5,7 @@
  */
 
 import { escapeLine } from '../../sim/base/escape.ts';
+import { formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/base/time.ts';
 import type { Address } from '../../sim/contract/protocol-types.ts';
 import { factText, nameOf, type TextContext } from '../../sim/steps/text.ts';
@@ -14,6 +15,17 @@ import type { Timeline, TimelineStep } from './timeline.ts';
 const HEAD = ['(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)', ''];
 
 type Clock = Readonly<Record<string, number>>;
+
+/** Each step has a counter for each process that it knows of, so a log grows with their product. */
+const MAX_COUNTERS = 50_000_000;
+
+/** Why the log would be too large to write; null if it is not. */
+export function explainLargeLog({ steps }: Timeline): string | null {
+  const processes = new Set(steps.map(({ process }) => process)).size;
+  if (steps.length * processes <= MAX_COUNTERS) return null;
+  const size = `${formatNumber(steps.length)} steps of ${formatNumber(processes)} processes`;
+  return `${size} need more than ${formatNumber(MAX_COUNTERS)} counters in their vector clocks`;
+}
 
 export function* shivizLines({ steps }: Timeline, context: TextContext): Generator<string> {
   yield* HEAD;
