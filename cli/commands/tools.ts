@@ -29,13 +29,14 @@ export type NewOptions = OptionsOf<typeof newCommand>;
 export const newCommand = (add: AddCommand) =>
   add({
     name: 'new',
-    summary: 'start a scenario, or a project: a protocol, course, study or library test',
+    summary: 'start a scenario, or a project: a protocol, course, study, library test or lab',
     description:
       'Creates a small project that is ready to run. On a terminal it asks what the project is for; otherwise the default is a protocol. With --starter, it writes a single scenario file to edit.',
     examples: [
       'new ring.yaml --starter chord',
       'new my-project',
       'new my-course --for course',
+      'new my-lab --for lab',
       'new my-kademlia --example kademlia',
     ],
   })
@@ -46,7 +47,13 @@ export const newCommand = (add: AddCommand) =>
         .conflicts(['for', 'example']),
     )
     .addOption(
-      new Option('--for <purpose>', 'the kind of project').choices(['protocol', 'course', 'study', 'library'] as const),
+      new Option('--for <purpose>', 'the kind of project').choices([
+        'protocol',
+        'course',
+        'study',
+        'library',
+        'lab',
+      ] as const),
     )
     .addOption(
       new Option('--example <name>', 'the protocol to begin with; default: ping').choices([

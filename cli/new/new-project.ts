@@ -1,5 +1,5 @@
 /**
- * `new`: writes a project from `docs/examples`, for a protocol, a course, a study or a library.
+ * `new`: writes a project from `docs/examples`, for a protocol, a course, a study, a library or a lab.
  *
  * The project has its own copy of Peerscope in `vendor/`, so it installs on any machine. A version
  * number would not do: the name `peerscope` on the npm registry is not ours.
@@ -65,8 +65,9 @@ export async function newProject(named: string, options: NewOptions, shell: Shel
     // Half a project would block the next attempt.
     writeAll(files.map(([name, content]) => ({ file: join(folder, name), content, replaces: null })));
     const npm = npmName(shell.env);
+    const { contents, firstScript = 'start' } = template;
     shell.out.write(
-      `${named} has ${template.contents}. Next:\n  cd ${shellQuote(named)}\n  ${npm} install\n  ${npm} start\n`,
+      `${named} has ${contents}. Next:\n  cd ${shellQuote(named)}\n  ${npm} install\n  ${npm} ${firstScript}\n`,
     );
     return EXIT.ok;
   } catch (error) {

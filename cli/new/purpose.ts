@@ -13,6 +13,7 @@ const CONTENTS: Readonly<Record<Purpose, string>> = {
   course: 'a start page, a scenario and a lesson',
   study: 'a scenario, and a study that varies it',
   library: 'ordinary async code, and a test that finds its bug',
+  lab: 'two rules of Chord to write, and their tests',
 };
 
 const CODE_SCRIPTS = { test: 'vitest run', types: 'tsc' };
@@ -23,6 +24,8 @@ export interface Template {
   /** What it has, in words. */
   readonly contents: string;
   readonly scripts: Readonly<Record<string, string>>;
+  /** The script to begin with, if that is not `start`. */
+  readonly firstScript?: 'test';
   /** The module with its own systems, or null. */
   readonly systems: string | null;
 }
@@ -41,6 +44,10 @@ export async function chooseTemplate(options: NewOptions, shell: Shell): Promise
   if (purpose === 'library') {
     const scripts = { start: 'peerscope run store.yaml', ...CODE_SCRIPTS };
     return { example: purpose, contents, scripts, systems: 'system.ts' };
+  }
+  if (purpose === 'lab') {
+    const scripts = { start: 'peerscope run lab.yaml', ...CODE_SCRIPTS };
+    return { example: purpose, contents, scripts, systems: 'system.ts', firstScript: 'test' };
   }
   const start = purpose === 'course' ? 'replay --lesson lookup.recording' : 'study study.yaml --out results';
   return { example: purpose, contents, scripts: { start: `peerscope ${start}` }, systems: null };

@@ -14,6 +14,7 @@ describe('new', () => {
   2  course    a start page, a scenario and a lesson
   3  study     a scenario, and a study that varies it
   4  library   ordinary async code, and a test that finds its bug
+  5  lab       two rules of Chord to write, and their tests
 A number or a name, or Enter for a protocol: \n`);
   });
 
@@ -21,7 +22,8 @@ A number or a name, or Enter for a protocol: \n`);
     [['1'], 'ping', 0],
     [['3'], 'study', 0],
     [['c'], 'course', 0],
-    [['0', '5', 'st'], 'study', 2],
+    [['0', '6', 'st'], 'study', 2],
+    [['5'], 'lab', 0],
   ])('takes the answers %j for %s, after %i mistakes', async (answers, example, mistakes) => {
     const { result, err } = await asked(...answers);
     expect(result.example).toEqual(example);
@@ -54,6 +56,6 @@ test.each([
 test('after a typing mistake it asks again', async () => {
   expect(await chosen({}, ['cuorse', 'course'])).toMatchObject({
     example: 'course',
-    err: 'cuorse: expected 1 to 4, or one of protocol, course, study, library\n',
+    err: 'cuorse: expected 1 to 5, or one of protocol, course, study, library, lab\n',
   });
 });
