@@ -23,8 +23,8 @@ export function verticalAxis(
   const { type, domain } = valueRange(points, isLogarithmic, isPercent);
   if (type === 'log') return logarithmicAxis(...domain, maxTicks);
   // Zeros alone have no scale, and ticks would invent one.
-  const hasSize = ({ value, high, published }: Heights) =>
-    [value, high, published].some((y) => y && Number.isFinite(y));
+  const hasSize = ({ value, low, high, published }: Heights) =>
+    [value, low, high, published].some((y) => y && Number.isFinite(y));
   if (!points.some(hasSize)) return { type, domain, ticks: [0], tickFormat: formatTick };
   const ticks = (maxTicks ?? LINEAR_TICKS) - 1;
   return { type, domain, nice: ticks, ticks, ...formatSmallTicks(Math.max(-domain[0], domain[1])) };

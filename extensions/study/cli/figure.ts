@@ -18,7 +18,7 @@ import { curveAxis, horizontalAxis, labelAllTicks, measureTicks, type VerticalAx
 import { listPlotNotes, showsRange } from './plot-notes.ts';
 import { type Heights, toHeights } from './range.ts';
 
-interface Point extends Heights {
+export interface Point extends Heights {
   readonly x: number | string;
   /** Of a histogram's bar. */
   readonly edges: CurveRow['edges'];
@@ -44,12 +44,12 @@ export interface PlotStyle {
 }
 
 /** The cells of one line. */
-export interface Series {
+export interface Series<P = Point> {
   /** `churn low`; empty if no factor is for lines. */
   readonly name: string;
   readonly colour: string;
   readonly symbol: Plot.SymbolType;
-  readonly points: readonly Point[];
+  readonly points: readonly P[];
   /** Its horizontal offset, in pixels. */
   readonly dx: number;
 }
@@ -65,13 +65,13 @@ export const CHARACTER = 7;
 /** A longer number needs a wider margin, or it would touch the title of the vertical axis. */
 const TICK_CHARACTERS = 4;
 /** The row of the times that never ended, above the axis. */
-const ENDLESS = { frameAnchor: 'top', dy: -10 } as const;
+export const ENDLESS = { frameAnchor: 'top', dy: -10 } as const;
 const FACET_HEIGHT = 100;
 const FACET_TICKS = 4;
 const NOTE_HEIGHT = 16;
 /** The width of a character of a note, in pixels, with some to spare. */
 const NOTE_CHARACTER = 6.5;
-const LINK = { title: 'title', href: 'href', target: '_blank' } as const;
+export const LINK = { title: 'title', href: 'href', target: '_blank' } as const;
 
 /** @param links the URL of a run for each cell; none for a plot without links. */
 export function renderFigure(panel: Panel, style: PlotStyle, links: readonly string[] = []): string {
@@ -110,21 +110,53 @@ export function renderFigure(panel: Panel, style: PlotStyle, links: readonly str
     if (curve === null) return seriesMarks(each, isJoined);
     return curve.form === 'histogram' ? barMarks(each, axis, facets !== null) : bandMarks(each, curve.form);
   });
+  const logarithmic = { x: across.type === 'log', y: axis.type === 'log' };
+  return drawFigure(style, {
+    x: { label: factor === undefined ? null : withUnit(factor.name, factor), ...across },
+    y: { label: heading(curve?.axes.y.name ?? name, scale), ...axis },
+    facets,
+    height: facets ? (facets.length + 1) * FACET_HEIGHT : measureLegend(series),
+    notes: listPlotNotes(panel, logarithmic, axis.domain[0]),
+    marks: [
+      ...marks,
+      all.some(({ isEndless }) => isEndless) ? labelEndlessRow() : null,
+      ...series.flatMap((each) => warningMarks(each, curve !== null, facets !== null)),
+      ...style.legend(facets ? [] : series),
+    ],
+  });
+}
+
+/** The height of a figure that has room for this legend. */
+export const measureLegend = (series: readonly Series[]) => (series.length + 3) * LEGEND_LINE;
+
+export const labelEndlessRow = () =>
+  Plot.text(['never'], { ...ENDLESS, frameAnchor: 'top-left', textAnchor: 'end', lineAnchor: 'middle', dx: -9 });
+
+interface Figure {
+  readonly x: Plot.ScaleOptions;
+  readonly y: VerticalAxis;
+  /** The names of its rows, if it has several. */
+  readonly facets: readonly string[] | null;
+  /** The least height, without the notes. */
+  readonly height: number;
+  readonly notes: readonly string[];
+  readonly marks: readonly Plot.Markish[];
+}
+
+/** Draws the marks with their axes, and the notes below them. */
+export function drawFigure(style: PlotStyle, figure: Figure): string {
+  const { facets, marks } = figure;
   const { width = 640, height = 400, marginLeft = 40, marginBottom = 30 } = style.options;
-  const extraLeft = Math.max(0, measureTicks(axis) - TICK_CHARACTERS) * CHARACTER;
+  const extraLeft = Math.max(0, measureTicks(figure.y) - TICK_CHARACTERS) * CHARACTER;
   const labelOffset = (style.y.labelOffset ?? marginLeft) + extraLeft;
-  const label = factor === undefined ? null : withUnit(factor.name, factor);
-  const x: Plot.ScaleOptions = { label, labelAnchor: 'center', labelOffset: marginBottom - 3, ...across, ...style.x };
-  const y = { label: heading(curve?.axes.y.name ?? name, scale), grid: true, ...axis, ...style.y, labelOffset };
-  const notes = listPlotNotes(panel, { x: x.type === 'log', y: y.type === 'log' }, axis.domain[0]).flatMap((note) =>
-    wrapText(note, width / NOTE_CHARACTER),
-  );
+  const x: Plot.ScaleOptions = { labelAnchor: 'center', labelOffset: marginBottom - 3, ...figure.x, ...style.x };
+  const y = { grid: true, ...figure.y, ...style.y, labelOffset };
+  const notes = figure.notes.flatMap((note) => wrapText(note, width / NOTE_CHARACTER));
   const notesHeight = (notes.length + 1) * NOTE_HEIGHT;
-  const contentHeight = facets ? (facets.length + 1) * FACET_HEIGHT : (series.length + 3) * LEGEND_LINE;
   return toSvg(style, {
     width: width + extraLeft,
     marginLeft: marginLeft + extraLeft,
-    height: Math.max(height, contentHeight) + notesHeight,
+    height: Math.max(height, figure.height) + notesHeight,
     marginBottom: marginBottom + notesHeight,
     x,
     y,
@@ -137,11 +169,6 @@ export function renderFigure(panel: Panel, style: PlotStyle, links: readonly str
       Plot.frame({ anchor: 'left' }),
       Plot.frame({ anchor: 'bottom' }),
       ...marks,
-      all.some(({ isEndless }) => isEndless)
-        ? Plot.text(['never'], { ...ENDLESS, frameAnchor: 'top-left', textAnchor: 'end', lineAnchor: 'middle', dx: -9 })
-        : null,
-      ...series.flatMap((each) => warningMarks(each, curve !== null, facets !== null)),
-      ...style.legend(facets ? [] : series),
       ...notes.map((note, line) =>
         Plot.text([note], { ...NOTE, dx: 10 - marginLeft - extraLeft, dy: marginBottom + line * NOTE_HEIGHT + 6 }),
       ),
@@ -179,7 +206,10 @@ interface SvgElement {
 /** Levels may be written in any order. Words keep theirs. */
 const leftToRight = ({ x: a }: Point, { x: b }: Point) => (typeof a === 'number' ? a - Number(b) : 0);
 
-function groupSeries(points: readonly Point[], { colours, symbols }: PlotStyle): readonly Series[] {
+export function groupSeries<P extends Point>(
+  points: readonly P[],
+  { colours, symbols }: PlotStyle,
+): readonly Series<P>[] {
   const names = [...new Set(points.map(({ series }) => series))];
   return names.map((name, index) => ({
     name,
@@ -208,7 +238,11 @@ function seriesMarks({ points, colour: stroke, symbol, dx }: Series, isJoined: b
 }
 
 /** A `!` beside each point whose runs have warnings. A curve is one cell, so only its highest point has one. */
-function warningMarks({ points, colour, dx }: Series, isOneCell: boolean, isFaceted: boolean): readonly Plot.Markish[] {
+export function warningMarks(
+  { points, colour, dx }: Series,
+  isOneCell: boolean,
+  isFaceted: boolean,
+): readonly Plot.Markish[] {
   const warned = points.filter(({ isWarned, value }) => isWarned && Number.isFinite(value));
   if (warned.length === 0) return [];
   const marked = isOneCell ? warned.toSorted((a, b) => a.value - b.value).slice(-1) : warned;
@@ -273,7 +307,7 @@ export function seriesName({ levels }: PanelRow, panel: Panel): string {
 }
 
 /** @param hasWords the horizontal axis is categorical, so numeric levels go by their labels too. */
-function toPoint(
+export function toPoint(
   row: PanelRow & Pick<CurveRow, 'edges'>,
   panel: Panel,
   hasWords: boolean,
@@ -306,7 +340,7 @@ function toPoint(
 }
 
 /** An interval may go beyond the axis: up to a time that never ended, or on a logarithmic one down to 0. */
-function clampToAxis(point: Point, { domain: [min, max] }: VerticalAxis): Point {
+export function clampToAxis<P extends Heights>(point: P, { domain: [min, max] }: VerticalAxis): P {
   const { value, low, high } = point;
   return {
     ...point,

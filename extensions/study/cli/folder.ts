@@ -15,7 +15,7 @@ import { bundle, loadAsset } from '../../web/page/bundle.ts';
 import { renderDocument, renderHtmlFile, runData } from '../../web/page/html.ts';
 import { buildCurves } from '../curves.ts';
 import { toObservation } from '../measures.ts';
-import { buildPanels, type Panel } from '../panels.ts';
+import type { Panel } from '../panels.ts';
 import { type CellResult, Results } from '../results.ts';
 import type { RunResult } from '../run.ts';
 import { rankedValue } from '../statistics.ts';
@@ -23,7 +23,7 @@ import { CITATION, formatCitation } from './citation.ts';
 import { type Copies, createCopies, normalizeYaml, scenarioFile } from './copies.ts';
 import { isJournal, journalName, readFirstLine } from './journal.ts';
 import type { LoadedStudy } from './load.ts';
-import { listPlots, plotFile, plotName } from './plot-file.ts';
+import { listPlots, listPossiblePlots, plotFile, plotName } from './plot-file.ts';
 import { reportHtml } from './report.ts';
 import type { Shard } from './shard.ts';
 import { curveRows, differenceRows, estimateRows, runsParquet } from './tables.ts';
@@ -68,13 +68,7 @@ function listResultFiles({ study }: LoadedStudy, plots?: readonly Panel[]): read
   const results = new Results(study);
   const curves = buildCurves(results);
   const tables = ['results.csv', 'differences.csv', ...(curves.length > 0 ? ['curves.csv'] : []), 'runs.parquet'];
-  return [
-    ...tables,
-    ...(plots ?? [...curves, ...buildPanels(results)]).map(plotName),
-    CITATION,
-    'run.html',
-    'report.html',
-  ];
+  return [...tables, ...(plots ?? listPossiblePlots(results)).map(plotName), CITATION, 'run.html', 'report.html'];
 }
 
 /** The files that an earlier study has left in the folder. They stay, because a paper may use them. */

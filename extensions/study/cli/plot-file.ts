@@ -8,7 +8,9 @@ import { buildCurves, isCurve } from '../curves.ts';
 import { heading } from '../format.ts';
 import { buildPanels, type Panel } from '../panels.ts';
 import type { Results } from '../results.ts';
+import { buildTradeOffs, isTradeOff } from '../trade-offs.ts';
 import { CHARACTER, LEGEND_LINE, type PlotStyle, renderFigure, type Series, seriesName } from './figure.ts';
+import { renderTradeOff } from './trade-off-figure.ts';
 
 /** The colours of Okabe and Ito, which almost everybody can tell apart. */
 const COLOURS = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9'];
@@ -20,9 +22,23 @@ const ATTRIBUTES = {
   'font-size': '13',
 };
 
+/** All plots that a study may draw. */
+export function listPossiblePlots(results: Results): readonly Panel[] {
+  const panels = buildPanels(results);
+  return [...buildCurves(results), ...panels, ...buildTradeOffs(panels, results.study)];
+}
+
 /** The plots of a study. A measure without any value has none, and a warning says why. */
 export function listPlots(results: Results): readonly Panel[] {
-  return [...buildCurves(results), ...buildPanels(results)].filter(({ rows }) => rows.some(({ estimate }) => estimate));
+  const hasValue = ({ rows }: Panel) => rows.some(({ estimate }) => estimate);
+  return listPossiblePlots(results).filter(
+    (plot) => hasValue(plot) && (!isTradeOff(plot) || hasValue(plot.horizontal)),
+  );
+}
+
+/** @param links the URL of a run for each cell. */
+export function renderPlot(panel: Panel, style: PlotStyle, links: readonly string[] = []): string {
+  return isTradeOff(panel) ? renderTradeOff(panel, style, links) : renderFigure(panel, style, links);
 }
 
 /** `plot-lookups-latency-p99.svg`. */
@@ -33,7 +49,7 @@ export function plotName({ name }: Panel): string {
 export function plotFile(panel: Panel): string {
   const title = `<title>${escapeHtml(escapeLine(panel.name))}</title>`;
   const paper = '<rect width="100%" height="100%" fill="white" />';
-  return `${renderFigure(panel, paperStyle(panel))
+  return `${renderPlot(panel, paperStyle(panel))
     .replace('>', () => `>${title}${paper}`)
     .replaceAll('currentColor', INK)}\n`;
 }
@@ -45,8 +61,11 @@ export function paperStyle(panel: Panel): PlotStyle {
   const levels = panel.factors[panel.x]?.levels ?? [];
   const names = levels.some(({ number }) => number === null) ? levels : [];
   const namesWidth = names.length * Math.max(0, ...names.map(({ label }) => label.length + 1)) * CHARACTER;
-  const plotWidth = Math.max(isCurve(panel) ? 640 : 500, namesWidth + 140);
-  const height = Math.max(310, heading(panel.name, panel.scale).length * CHARACTER + 60);
+  const measureTitle = ({ name, scale }: Panel) => heading(name, scale).length * CHARACTER + 60;
+  // The labels of a trade-off's points need room.
+  const [plotWidth, height] = isTradeOff(panel)
+    ? [Math.max(560, measureTitle(panel.horizontal)), Math.max(380, measureTitle(panel.vertical))]
+    : [Math.max(isCurve(panel) ? 640 : 500, namesWidth + 140), Math.max(310, measureTitle(panel))];
   return {
     attributes: ATTRIBUTES,
     options: {

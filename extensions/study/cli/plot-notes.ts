@@ -4,6 +4,8 @@ import { counted, formatShare } from '../../../sim/base/format.ts';
 import { type Curve, isCurve } from '../curves.ts';
 import { displayEstimate } from '../format.ts';
 import type { Panel, PanelRow } from '../panels.ts';
+import type { TradeOff } from '../trade-offs.ts';
+import type { VerticalAxis } from './axes.ts';
 import { isCutAtZero } from './range.ts';
 import { countRuns } from './summary.ts';
 
@@ -34,7 +36,7 @@ export function listPlotNotes(panel: Panel, isLogarithmic: LogarithmicAxes, bott
   return [
     panel.description,
     describeMarks(panel),
-    ...(bottom > 0 ? [`The vertical axis ${isLogarithmic.y ? 'is logarithmic, and ' : ''}does not begin at 0.`] : []),
+    ...noteStart('vertical', isLogarithmic.y, bottom),
     ...(isLogarithmic.x ? ['The horizontal axis is logarithmic.'] : []),
     ...(isDistribution && isLogarithmic.x ? noteHiddenValues(panel) : []),
     ...(isDistribution ? [] : noteHiddenPoints({ ...panel, rows }, isLogarithmic)),
@@ -42,6 +44,48 @@ export function listPlotNotes(panel: Panel, isLogarithmic: LogarithmicAxes, bott
     ...noteCensoredRuns(rows),
     ...noteWarnings(rows),
     ...(rows.some(({ isPending }) => isPending) ? [`○ ${PROVISIONAL}`] : []),
+  ];
+}
+
+function noteStart(axis: 'vertical' | 'horizontal', isLogarithmic: boolean, start: number): readonly string[] {
+  return start > 0 ? [`The ${axis} axis ${isLogarithmic ? 'is logarithmic, and ' : ''}does not begin at 0.`] : [];
+}
+
+/** What a plot of two measures could not draw. */
+interface Omissions {
+  /** The names of the cells without a point. */
+  readonly hidden: readonly string[];
+  /** The number of points without a label. */
+  readonly unlabelled: number;
+}
+
+const MAX_NAMED_CELLS = 4;
+
+export function listTradeOffNotes(
+  { horizontal, vertical, factors, x }: TradeOff,
+  axes: Readonly<Record<'x' | 'y', VerticalAxis>>,
+  { hidden, unlabelled }: Omissions,
+): readonly string[] {
+  const panels = [vertical, horizontal];
+  // A note that is the same for both measures needs no names.
+  const forEach = (note: (panel: Panel) => readonly string[]) => {
+    const notes = panels.map(note);
+    if (String(notes[0]) === String(notes[1])) return notes[0];
+    return notes.flatMap((texts, index) => texts.map((text) => `${panels[index].name}: ${text}`));
+  };
+  const more = hidden.length > MAX_NAMED_CELLS ? [`and ${hidden.length - MAX_NAMED_CELLS} more`] : [];
+  const names = [...hidden.slice(0, MAX_NAMED_CELLS), ...more].join('; ');
+  const why = axes.x.type === 'log' || axes.y.type === 'log' ? 'missing, or not on the logarithmic axis' : 'missing';
+  return [
+    `Each point is one setting. Its label is the value of "${factors[x].name}".`,
+    ...(unlabelled > 0 ? [`There is no room for ${counted(unlabelled, 'label')}. A point's tooltip names it.`] : []),
+    ...(hidden.length > 0 ? [`Not shown, because a value is ${why}: ${names}.`] : []),
+    ...forEach((panel) => [describeMarks(panel)]),
+    ...noteStart('vertical', axes.y.type === 'log', axes.y.domain[0]),
+    ...noteStart('horizontal', axes.x.type === 'log', axes.x.domain[0]),
+    ...forEach(({ rows }) => noteMissingRuns(rows)),
+    ...forEach(({ rows }) => noteCensoredRuns(rows)),
+    ...noteWarnings(panels.flatMap(({ rows }) => rows)),
   ];
 }
 

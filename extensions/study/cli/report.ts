@@ -7,11 +7,11 @@ import { compareWithPublished } from '../comparison.ts';
 import { bandText, chooseScales, heading, intervalText, numberText, type Scale } from '../format.ts';
 import type { Panel } from '../panels.ts';
 import type { Results } from '../results.ts';
+import { isTradeOff } from '../trade-offs.ts';
 import { stateAdvice, stateAnswer } from './answer.ts';
 import type { Change } from './changes.ts';
 import { verdictText } from './comparison.ts';
-import { renderFigure } from './figure.ts';
-import { listPlots, paperStyle, plotName } from './plot-file.ts';
+import { listPlots, paperStyle, plotName, renderPlot } from './plot-file.ts';
 import {
   type Column,
   describeListed,
@@ -67,7 +67,10 @@ export function reportHtml({ results, links, code, style }: ReportData): string 
   const { all, columns, listed, distributions, legend } = summary;
   const answer = `${stateAnswer(summary, results)} ${stateAdvice(summary, results)}`.trim();
   const plots = listPlots(results);
-  const changed = plots.filter(({ name }) => !listed.some((each) => each.name === name));
+  const hasChanged = ({ name }: Panel) => !listed.some((each) => each.name === name);
+  const changed = plots.filter((plot) =>
+    (isTradeOff(plot) ? [plot.horizontal, plot.vertical] : [plot]).every(hasChanged),
+  );
   const warnings = listCaveats(results).map(
     (text) => `\n<p><strong class="outside">!</strong> ${escapeHtml(text)}</p>`,
   );
@@ -102,7 +105,7 @@ const COLOURS = ['--accent', '--key-edge', '--right', '--bad', '--member', '--cr
 
 function figure(panel: Panel, links: readonly string[]): string {
   return `<figure><h2>${escapeHtml(panel.name)} <a href="${plotName(panel)}">SVG</a></h2>
-${renderFigure(panel, { ...paperStyle(panel), colours: COLOURS }, links)}</figure>`;
+${renderPlot(panel, { ...paperStyle(panel), colours: COLOURS }, links)}</figure>`;
 }
 
 /** Each published value beside ours. */

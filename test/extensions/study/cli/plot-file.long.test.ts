@@ -18,6 +18,8 @@ const STUDIES: readonly (readonly [text: string, size: number])[] = [
   [`vary: { copies: ${LABELS} }\nmeasure: maintenance rate`, 1],
   [`vary: { nodes: [8, 9], copies: ${LABELS} }\nmeasure: [convergence time, lookups correct]`, 1],
   [`vary: { copies: ${LABELS} }\nmeasure: [time-outs histogram, time-outs cdf]`, 1e6],
+  [`vary: { nodes: [8, 9, 10], copies: ${LABELS} }\nmeasure: [maintenance rate, time-outs, convergence time]`, 4e9],
+  ['vary: { nodes: [8, 9] }\nmeasure: [lookups correct, time-outs]', 3e-8],
   ['measure: time-outs cdf\nplot: { scale: { x: log } }', 1e3],
   ['design: { random: 9 }\nvary: { nodes: { from: 10000, to: 20000 } }\nmeasure: time-outs', 1],
 ];
