@@ -15,6 +15,8 @@ it.each([
   [['x', 'c'], /^crash greeter-1$/],
   [['s', ...type('greeter-2'), 'x', 'r'], /^restart greeter-2$/],
   [['x', 'z', 'right', 'x', 'z'], /^pause greeter-1; resume greeter-1$/],
+  [['x', 'z', 'escape', 'right', 'x', 'Z'], /^pause greeter-1; resume greeter-1$/],
+  [['x', 'R'], /^restart greeter-2$/],
   [['x', 'i', '>', 'x', 'h'], /^isolate greeter-1; heal$/],
   [['x', 'k', ...type('greeter-3')], /^partition greeter-1 from greeter-3$/],
   [['v', 'N', 'v', 'x', 'g'], /^partition greeter-1, greeter-0 from rest$/],
@@ -139,6 +141,41 @@ describe('a node that has stopped', () => {
   it.each(['leave', 'crash'])('rejoins the ring by its identifier after a %s', (fault) => {
     const { statuses, view } = pressAfterStop(stop('chord', fault, '19', RING), '19', ['x', 'j', ...type('19')]);
     expect([statuses[1], view().peers.length]).toEqual(['up', 4]);
+  });
+});
+
+describe('without a selection', () => {
+  const FAULTS = `system: gossip
+nodes: 9
+duration: 30s
+faults:
+  - { at: 1s, pause: [n1, n2] }
+  - { at: 1s, crash: [n3, n4] }
+  - { at: 1s, leave: n5 }
+  - { at: 1s, crashHost: n6 }
+`;
+  function pressAfterFaults(...keys: readonly string[]) {
+    const run = openScenario(FAULTS);
+    run.press(...at('10s'), 'x', ...keys);
+    const notUp = run.view().peers.flatMap(({ name, status }) => (status === 'up' ? [] : name));
+    return { ...run, notUp: notUp.join(' ') };
+  }
+
+  it.each([
+    ['Z  resume 2 paused nodes', ['Z'], 'n3 n4 n5 n6'],
+    ['R  restart 3 stopped nodes', ['R'], 'n1 n2 n6'],
+    ['H  restart the host of n6', ['H'], 'n1 n2 n3 n4 n5'],
+    ['z  pause or resume a node', ['z', ...type('n2')], 'n1 n3 n4 n5 n6'],
+  ])('the menu offers "%s"', (line, keys, notUp) => {
+    expect(pressAfterFaults().screen()).toContain(line);
+    expect(pressAfterFaults(...keys).notUp).toBe(notUp);
+  });
+
+  it('the menu offers none of these once all nodes run', () => {
+    const { screen, notUp } = pressAfterFaults('Z', 'x', 'R', 'x', 'H', 'x');
+    expect(notUp).toBe('');
+    expect(screen()).toContain('z  pause a node');
+    expect(screen()).not.toMatch(/│ [ZRH] {2}/);
   });
 });
 

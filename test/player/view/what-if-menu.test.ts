@@ -31,6 +31,8 @@ faults: [ { at: 1s, pause: greeter-1 }, { at: 1s, crash: greeter-2 } ]`;
       ['start an operation at greeter-0 …', null, 'operate'],
       ['let a new node join', null, { kind: 'join', arguments: {}, count: 1 }],
       ['let greeter-0 leave', null, { kind: 'leave', who, guard: false }],
+      ['resume greeter-1', null, { kind: 'resume', who: named('greeter-1') }],
+      ['restart greeter-2', null, { kind: 'restart', who: named('greeter-2') }],
       ['heal all partitions', null, { kind: 'heal' }],
     ]);
     expect(cutLink(view.peers[0], view.peers[1])).toEqual(partition(who, named('greeter-1')));
@@ -45,7 +47,7 @@ faults: [ { at: 1s, pause: greeter-1 }, { at: 1s, crash: greeter-2 } ]`;
   it('allows what fits a paused or crashed node, or none', () => {
     const possible = (selected: number | null) =>
       menu(selected).flatMap(({ key, obstacle }) => (obstacle === null ? key : []));
-    expect([1, 2, null].map((selected) => possible(selected).join(''))).toEqual(['czikgojlh', 'rikgjh', 'jh']);
+    expect([1, 2, null].map((selected) => possible(selected).join(''))).toEqual(['czikgojlRh', 'rikgjZh', 'jZRh']);
     expect(menu(1)[2]).toMatchObject({ text: 'resume greeter-1', does: { kind: 'resume', who: named('greeter-1') } });
     expect([menu(null)[0].does, menu(null, [], 9_999)[6].does]).toMatchObject([{ who: [] }, { sequence: -1 }]);
   });

@@ -2,7 +2,7 @@
 import { useRef } from 'react';
 import { plainText } from '../../../../player/picture/legend.ts';
 import { TRUNK } from '../../../../player/playback/timeline.ts';
-import { HEAL, isPartitioned } from '../../../../player/view/what-if-menu.ts';
+import { HEAL, isPartitioned, isRecovery, type WhatIfChoice } from '../../../../player/view/what-if-menu.ts';
 import { capitalize } from '../../../../sim/base/format.ts';
 import { attachPunctuation } from '../format.ts';
 import { isEmbedded } from '../hosting.ts';
@@ -76,18 +76,25 @@ export function StatusPanel({ page, act, introduces, hasSteps, invitesClick }: S
   );
 }
 
+/** The choices that end faults. A selected process has them among its own, and an embedded run has little room. */
+function listRecoveries(page: PageState): readonly WhatIfChoice[] {
+  if (page.inspected !== null) return [];
+  const heal = isPartitioned(page) ? [HEAL] : [];
+  if (isEmbedded) return isPresenting(page) ? heal : [];
+  return [...page.whatIf.filter(isRecovery), ...heal];
+}
+
 function StepButtons({ page, act }: Pick<StatusPanelProps, 'page' | 'act'>) {
   const { held, isOwn } = page;
   const isSelected = held !== null || isOwn;
   // A presenter has the buttons for steps beside Play.
   const hasArrows = !isPresenting(page) && (isSelected || page.hops !== null || page.hasStep);
-  // A selected process has this button among its faults.
-  const offersHeal = isPresenting(page) && page.inspected === null && isPartitioned(page);
+  const recoveries = listRecoveries(page);
   const stopped = isEmbedded ? [] : listHiddenStopped(page);
   // The parts of a lecture are branches too, but not the user's own.
   const offersComparison =
     page.injections.some(({ action }) => action.kind !== 'operation') && page.lecture === null && !isEmbedded;
-  if (!hasArrows && !isSelected && !offersHeal && !offersComparison && stopped.length === 0) return null;
+  if (!hasArrows && !isSelected && !offersComparison && recoveries.length + stopped.length === 0) return null;
   return (
     <nav className="held" aria-label={t('Steps')}>
       {hasArrows && (
@@ -114,11 +121,15 @@ function StepButtons({ page, act }: Pick<StatusPanelProps, 'page' | 'act'>) {
           {t('Deselect')}
         </button>
       )}
-      {offersHeal && (
-        <button type="button" onClick={() => act({ kind: 'whatIf', action: HEAL.does })}>
-          {tRun(HEAL.text)}
+      {recoveries.map(({ key, text, does }) => (
+        <button
+          key={key}
+          type="button"
+          onClick={() => typeof does === 'object' && act({ kind: 'whatIf', action: does })}
+        >
+          {tRun(text)}
         </button>
-      )}
+      ))}
       {offersComparison && (
         <button type="button" onClick={() => act({ kind: 'compare', timeline: TRUNK.id })}>
           {t('Compare with the original run')}
