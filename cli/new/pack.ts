@@ -1,4 +1,7 @@
-/** Packs this Peerscope into one file that `npm install` takes, from a clone or from where it is installed. */
+/**
+ * Packs this Peerscope into one file that `npm install` takes, from a clone or from where it is installed.
+ * With a link to the clone instead, Node would look for Vitest there and not in the new project.
+ */
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

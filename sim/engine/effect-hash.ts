@@ -1,4 +1,10 @@
-/** Hashes of the effects of a step, which a live log compares. None covers notes or tags. */
+/**
+ * Hashes of the effects of a step, which a live log compares. None covers notes or tags.
+ *
+ * None covers the state either. A run on real sockets cannot be recorded again, so its log must
+ * still replay after a refactoring of the state. The price is that an impure handler is noticed only
+ * when an effect differs.
+ */
 
 import { hashText } from '../base/hash.ts';
 import type { Effect } from '../contract/effect.ts';

@@ -108,7 +108,10 @@ export function timetableEntries(system: System) {
   };
 }
 
-/** An entry with exactly one action, and keys for its time. */
+/**
+ * An entry with exactly one action, and keys for its time. It is no union of the actions, which would
+ * only tell the user that no form matched.
+ */
 function entrySchema(
   id: string,
   when: Readonly<Record<string, z.ZodType>>,

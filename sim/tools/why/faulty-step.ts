@@ -1,7 +1,8 @@
 /**
  * Finds the step that is the bug. Given a fix, it switches the fix on in the middle of the run. If
  * the failure disappears when that happens just before a step, but not just after it, then the code
- * without the fix does the damage in this step.
+ * without the fix does the damage in this step. A comparison with a run that has the fix from its
+ * start would be simpler, but their first difference is usually harmless.
  */
 
 import type { Effect } from '../../contract/effect.ts';

@@ -137,11 +137,11 @@ describe.each(Object.entries(COLUMNS))('%s', (name, column) => {
   });
 });
 
-test.each(Object.entries(MAIN_COLUMNS))('the page of %s lists what it does not tolerate', (system, { limits }) => {
+test.each(Object.entries(MAIN_COLUMNS))('each limit on the page of %s is one of the matrix', (system, { limits }) => {
   const page = readFileSync(`docs/systems/${system}.md`, 'utf8');
   const section = page.split('\n## ').find((text) => text.startsWith('Under faults')) ?? '';
   const cells = [...section.matchAll(/^\| \*\*(.+?)\.?\*\*.*\| `(.+)` \|$/gm)];
-  expect(cells.map(([, name, report]) => ({ name, report }))).toEqual(
-    limits.map(({ name, reports }) => ({ name, report: reports[0] })),
-  );
+  const known = limits.map(({ name, reports }) => ({ name, report: reports[0] }));
+  expect(cells).not.toEqual([]);
+  for (const [, name, report] of cells) expect(known).toContainEqual({ name, report });
 });

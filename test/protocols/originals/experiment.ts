@@ -37,7 +37,7 @@ export interface Observation {
 export interface Difference {
   /** What the model tells the client instead. */
   readonly model: string;
-  /** The first cell of a row in "the report, the program and the model", on the system's page. */
+  /** The first cell of a row under "The original" on the system's page, for the reader. */
   readonly row: string;
 }
 

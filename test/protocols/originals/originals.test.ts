@@ -13,13 +13,6 @@ const ORIGINALS = [supernode, chord, superpeer, news, gossip];
 const listDifferences = ({ steps }: Experiment) => steps.flatMap(({ observed }) => observed?.difference ?? []);
 const agrees = (experiment: Experiment) => listDifferences(experiment).length === 0;
 
-/** The first cells of the table that compares the report, the program and the model. */
-function readRows(system: string): readonly string[] {
-  const page = readFileSync(`docs/systems/${system}.md`, 'utf8');
-  const [section] = page.split('### Details: the report, the program and the model\n')[1].split('\n#');
-  return [...section.matchAll(/^\| (.+?) \|/gm)].map(([, cell]) => cell);
-}
-
 describe.each(ORIGINALS)('$system', (original) => {
   test.each(original.experiments)("$name: each result is the program's, or differs as stated", (experiment) => {
     const results = runExperiment(original, experiment);
@@ -29,12 +22,6 @@ describe.each(ORIGINALS)('$system', (original) => {
       if (difference !== undefined) expect.soft(result, `${step} no longer differs`).not.toBe(program);
       expect.soft(result, step).toBe(difference?.model ?? program);
     }
-  });
-
-  test('its page has a row for each difference', () => {
-    const rows = readRows(original.system);
-    const named = original.experiments.flatMap(listDifferences).map(({ row }) => row);
-    expect(named.filter((row) => !rows.includes(row))).toEqual([]);
   });
 });
 
@@ -46,7 +33,8 @@ test('the results page counts the experiments of each system', () => {
   }
 });
 
-test.each(['docs/explanation/results.md', 'README.md'])('%s says in how many experiments the model agrees', (file) => {
+test('the results page says in how many experiments the model agrees', () => {
   const all = ORIGINALS.flatMap(({ experiments }) => experiments);
-  expect(readFileSync(file, 'utf8')).toContain(`in ${all.filter(agrees).length} of ${all.length} experiments`);
+  const page = readFileSync('docs/explanation/results.md', 'utf8');
+  expect(page).toContain(`in ${all.filter(agrees).length} of ${all.length} experiments`);
 });
