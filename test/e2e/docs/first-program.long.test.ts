@@ -14,10 +14,9 @@ const out = temporaryFolder();
 afterAll(stopProcesses);
 
 const BLOCKS = [...page.matchAll(/^```python (\S+)\n([^`]*)```/gm)].map(([, file, code]) => [file, code]);
-const COMMANDS = [...page.matchAll(/^```sh\n\.\/peerscope (.*)\n```\n[^`#]*```text\n(.*)/gm)].map(([, args, first]) => [
-  args,
-  first,
-]);
+const COMMANDS = [...page.matchAll(/^```sh\n\.\/peerscope (.*)\n```\n[^`#]*```text\n([^`]*)/gm)].map(
+  ([, args, output]) => [args, output],
+);
 
 test.each(BLOCKS)('the code of %s is that of the example', (file, code) => {
   expect(readFileSync(join(EXAMPLES, file), 'utf8')).toContain(code);
@@ -29,13 +28,13 @@ test('the same broadcast in TypeScript is valid', { timeout: 300_000 }, async ()
 });
 
 describe.skipIf(!hasPython())('with Python', { timeout: 300_000 }, () => {
-  const run = (args: string) =>
-    command([...args.split(' '), '--shrink-seconds', '0', '--out', out], { env: { INIT_CWD: ROOT } });
+  const run = (args: string) => command([...args.split(' '), '--out', out], { env: { INIT_CWD: ROOT } });
 
   test('all three versions have a command with its output', () => expect(COMMANDS).toHaveLength(3));
 
-  test.each(COMMANDS)('%s', async (args, firstLine) => {
-    expect((await run(args)).out).toContain(firstLine);
+  test.each(COMMANDS)('%s', async (args, quoted) => {
+    const printed = (await run(args)).out;
+    for (const part of quoted.split('…\n')) expect(printed).toContain(part);
   });
 
   test('the second version is valid without partitions', async () => {
