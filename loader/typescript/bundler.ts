@@ -1,6 +1,9 @@
 /**
  * Follows the imports of a user's module with esbuild, without running it. Import this file on
  * demand: a plain run needs no bundler.
+ *
+ * esbuild resolves a little differently from `hooks.ts`: a folder's `main` comes before its `index.ts`.
+ * It may also rename things, which shows in the text of a function and in the message of an error.
  */
 import { readFileSync, realpathSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
