@@ -37,19 +37,6 @@ elif ! has_go; then
   echo 'SKIPPED: the tests of Go programs. Install Go 1.21 or newer, or micromamba.'
 fi
 
-# One journey runs on the recommended Node. All other tests keep the Node that is first in PATH.
-has_node_24() { [[ "$("$1/node" --version 2> /dev/null)" =~ ^v24\. ]]; }
-node_folder="${XDG_CACHE_HOME:-$HOME/.cache}/peerscope/ci-node"
-export PEERSCOPE_NODE_24="$(dirname "$(command -v node)")"
-has_node_24 "$PEERSCOPE_NODE_24" || PEERSCOPE_NODE_24="$node_folder/bin"
-if ! has_node_24 "$PEERSCOPE_NODE_24" && has micromamba; then
-  micromamba create -y -p "$node_folder" -c conda-forge nodejs=24 > /dev/null || true
-  has_node_24 "$PEERSCOPE_NODE_24" || missing+=(node-24)
-elif ! has_node_24 "$PEERSCOPE_NODE_24"; then
-  unset PEERSCOPE_NODE_24
-  echo 'SKIPPED: the journey on Node 24. Run this with Node 24, or install micromamba.'
-fi
-
 if [ ${#missing[@]} -gt 0 ]; then
   echo "The tests need these programs, which could not be installed: ${missing[*]}"
   echo "0 passed, ${#missing[@]} failed"

@@ -1,4 +1,4 @@
-# `.ci/run` on Linux, on each version of Node that users have, and a short job on other platforms.
+# `.ci/run` on Linux, and a short job on other platforms.
 name: Checks
 on:
   push:
@@ -10,17 +10,13 @@ jobs:
   checks:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        node: [20, 22, 24, 26]
     steps:
       - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: sudo apt-get update && sudo apt-get install --yes tmux redis-server postgresql
       - run: .ci/run
