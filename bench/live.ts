@@ -1,6 +1,6 @@
 /**
  * Load on a live network of this script's own, with 5 % malformed input: two minutes at a limited
- * rate for the memory, then a few seconds at full rate. `npm run bench:live -- 30` takes 30 s.
+ * rate for the memory, then a few seconds at full rate. `npm run maintain -- bench-live 30` takes 30 s.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { createSocket } from 'node:dgram';

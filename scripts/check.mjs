@@ -1,18 +1,25 @@
-// `npm run check`: runs all checks except the tests, also after one has failed.
+// `npm run check [NAME ...]`: runs the static checks, or those that are named, also after one has failed.
 // Prints the output of a check only if it failed, and how to correct it.
 
 import { spawnSync } from 'node:child_process';
 
-const checks = [
+const CHECKS = [
   { name: 'format', command: 'biome check --linter-enabled=false', remedy: 'npm run format corrects it' },
   { name: 'lint', command: 'biome lint --error-on-warnings', remedy: 'each message says what to write instead' },
   { name: 'types', command: 'npm run --silent types', remedy: 'npm run types shows it again' },
-  { name: 'imports', command: 'npm run --silent imports', remedy: 'each rule gives its reason' },
-  { name: 'schema', command: 'npm run --silent schema -- --check', remedy: 'npm run schema updates the file' },
+  { name: 'imports', command: 'node scripts/import-rules.mjs', remedy: 'each rule gives its reason' },
 ];
 
+const names = CHECKS.map(({ name }) => name);
+const wanted = process.argv.length > 2 ? process.argv.slice(2) : names;
+const unknown = wanted.find((name) => !names.includes(name));
+if (unknown !== undefined) {
+  console.error(`npm run check: expected some of ${names.join(', ')}, found "${unknown}"`);
+  process.exit(2);
+}
+
 let failures = 0;
-for (const { name, command, remedy } of checks) {
+for (const { name, command, remedy } of CHECKS.filter(({ name }) => wanted.includes(name))) {
   const started = performance.now();
   // A shell finds the commands in node_modules/.bin on every system: npm adds it to the path.
   const { status, stdout, stderr } = spawnSync(command, {

@@ -15,6 +15,6 @@ if (tests.length === 0) {
   process.exitCode = 2;
 } else {
   const update = process.argv.includes('--check') ? [] : ['--update'];
-  const args = ['node_modules/vitest/vitest.mjs', 'run', '--mode', 'all', ...tests, ...update];
+  const args = ['scripts/test.ts', '--mode', 'all', ...tests, ...update];
   process.exitCode = spawnSync(process.execPath, args, { stdio: 'inherit' }).status ?? 1;
 }

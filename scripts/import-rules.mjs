@@ -1,4 +1,4 @@
-// `npm run imports`: which folder imports which, by the rules in `.dependency-cruiser.mjs`; with `--json` for
+// `npm run check imports`: which folder imports which, by the rules in `.dependency-cruiser.mjs`; with `--json` for
 // programs. The tool's own command refuses Node 20, although it runs there.
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';

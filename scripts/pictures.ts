@@ -1,5 +1,5 @@
 /**
- * `npm run pictures -- [NAME ...]`: photographs a run of each system, and the report of a study, for the
+ * `npm run maintain -- pictures [NAME ...]`: photographs a run of each system, and the report of a study, for the
  * README and `docs/`. By default it takes all pictures.
  */
 import { execFileSync } from 'node:child_process';

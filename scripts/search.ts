@@ -1,5 +1,5 @@
 /**
- * `npm run search -- [--minutes 20] [--workers N] [--out out/search]`: searches the five systems for
+ * `npm run maintain -- search [--minutes 20] [--workers N] [--out out/search]`: searches the five systems for
  * bugs, with seeds that no earlier search has used. A workflow runs it every night.
  *
  * Three kinds of search take turns until the time is over: the guarantees of a system, the laws of

@@ -9,10 +9,10 @@ const SOURCE = /^(?:cli|extensions|lib|loader|player|protocols|scripts|sim|tui)[
 /**
  * The folder of an up-to-date bundle, which this makes if there is none. Null if the selected tests may need the
  * sources, or if those cannot be bundled: Vitest then shows what is wrong with them.
- * @param args of Vitest. Options, such as `--watch` and `--coverage`, need the sources.
+ * @param filters the arguments of `npm test`. Options, such as `--watch` and `--coverage`, need the sources.
  */
-export function findBundleForTests(root: string, [command, ...filters]: readonly string[]): string | null {
-  if (command !== 'run' || filters.length === 0 || filters.some((each) => each.startsWith('-'))) return null;
+export function findBundleForTests(root: string, filters: readonly string[]): string | null {
+  if (filters.length === 0 || filters.some((each) => each.startsWith('-'))) return null;
   if (!filters.every((filter) => needsOnlyPackage(root, selectTests(root, filter)))) return null;
   const fresh = findFreshBundle(root);
   if (fresh !== null) return fresh;

@@ -1,8 +1,8 @@
 /**
- * A reporter for Vitest: progress in lines that also suit a pipe, why tests were skipped, how to renew
- * outdated snapshots, and on request the slowest files.
+ * A reporter for Vitest: progress in lines that also suit a pipe, each failed file at once, why tests
+ * were skipped, how to renew outdated snapshots, and after the long tests the slowest files.
  */
-import type { Reporter, TestModule } from 'vitest/node';
+import type { Reporter, TestModule, Vitest } from 'vitest/node';
 
 const PROGRESS_LINES = 20;
 const SLOWEST_FILES = 10;
@@ -11,12 +11,10 @@ export default class TestReporter implements Reporter {
   private total = 0;
   private ended = 0;
   private failed = 0;
-  private readonly listsSlowest: boolean;
-  private readonly isOnlyCore: boolean;
+  private listsSlowest = false;
 
-  constructor({ listsSlowest = false, isOnlyCore = false } = {}) {
-    this.listsSlowest = listsSlowest;
-    this.isOnlyCore = isOnlyCore;
+  onInit({ config }: Vitest): void {
+    this.listsSlowest = config.mode !== 'test';
   }
 
   onTestRunStart(files: readonly unknown[]): void {
@@ -25,7 +23,10 @@ export default class TestReporter implements Reporter {
 
   onTestModuleEnd(file: TestModule): void {
     this.ended += 1;
-    if (!file.ok()) this.failed += 1;
+    if (!file.ok()) {
+      this.failed += 1;
+      printFailure(file);
+    }
     const isDue = this.ended % Math.ceil(this.total / PROGRESS_LINES) === 0;
     // The slowest files start first, so the first line must not wait for a twentieth of all files.
     if (this.ended === this.total || !(isDue || this.ended === 1)) return;
@@ -35,7 +36,6 @@ export default class TestReporter implements Reporter {
   onTestRunEnd(files: readonly TestModule[]): void {
     explainSkipped(files);
     explainSnapshots(files);
-    if (this.isOnlyCore) console.log('These were the core tests. For all short tests: npm run test:short');
     if (!this.listsSlowest || files.length < 2) return;
     const totalMs = files.reduce((sum, file) => sum + measureMs(file), 0);
     console.log('The slowest test files, with their shares of the time:');
@@ -45,6 +45,15 @@ export default class TestReporter implements Reporter {
       console.log(`${seconds} s ${share} %  ${file.relativeModuleId}`);
     }
   }
+}
+
+/** Vitest prints the errors only at the end of the run, which may be half an hour later. */
+function printFailure(file: TestModule): void {
+  const [error] = [
+    ...[file, ...file.children.allSuites()].flatMap((suite) => suite.errors()),
+    ...[...file.children.allTests()].flatMap((test) => test.result().errors ?? []),
+  ];
+  console.log(`FAILED ${file.relativeModuleId}: ${error?.message.split('\n')[0]}`);
 }
 
 /** A test that calls `needs` (`test/support/needs.ts`) has a note with what it lacks. */

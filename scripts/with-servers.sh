@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs a command while a Redis and a PostgreSQL server run, for the tests of queues:
-#   scripts/with-servers.sh npm run test:long -- test/extensions/study/cli/queue
+#   scripts/with-servers.sh npm run test:all -- test/extensions/study/cli/queue
 # Both have a free port and a temporary folder, and stop at the end.
 set -euo pipefail
 

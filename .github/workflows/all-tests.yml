@@ -18,7 +18,7 @@ jobs:
         with:
           node-version: 26
           cache: npm
-      - run: npm run test:short
+      - run: npm test -- test/
       - run: sudo apt-get update && sudo apt-get install --yes tmux redis-server postgresql webkit2gtk-driver xvfb xauth
       - run: source .ci/tools.sh && scripts/with-servers.sh npm run test:all
   # The tests above always draw the same cases. This job has new seeds each night.
@@ -32,7 +32,7 @@ jobs:
         with:
           node-version: 26
           cache: npm
-      - run: npm run search -- --minutes 20
+      - run: npm run maintain -- search --minutes 20
       - if: failure() || cancelled()
         uses: actions/upload-artifact@v7
         with:

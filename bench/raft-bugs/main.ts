@@ -1,5 +1,5 @@
 /**
- * `npm run bench:bugs`: how many known bugs of Raft does `hunt famous/raft/storm` find? Each bug is
+ * `npm run maintain bench-bugs`: how many known bugs of Raft does `hunt famous/raft/storm` find? Each bug is
  * put into a copy of the gallery's Raft, and hunted on one thread for a limited processor time.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -13,7 +13,7 @@ import { applyBug, RAFT_BUGS, type RaftBug, readWitness } from './bugs.ts';
 const WRONG_INPUT = 2;
 
 const parsed = program
-  .name('npm run bench:bugs --')
+  .name('npm run maintain -- bench-bugs')
   .description('Hunts for each known bug in a copy of Raft that has it.')
   .addArgument(new Argument('[bugs...]', 'default: all').choices(RAFT_BUGS.map(({ name }) => name)))
   .option('--seconds <n>', 'the processor time of each hunt', '60')

@@ -1,6 +1,6 @@
 /**
  * Compares the simulator's connections with TCP on Linux, and prints the table of
- * docs/explanation/results.md. `npm run bench:tcp -- reboots` plays only situations with that word.
+ * docs/explanation/results.md. `npm run maintain -- bench-tcp reboots` plays only situations with that word.
  */
 import { playOnLinux, removeNetwork } from './linux.ts';
 import { playInSimulator } from './simulated.ts';

@@ -1,5 +1,5 @@
 /**
- * `npm run animation`: films two demonstrations, the story of a crash and a ring under churn as animated SVGs.
+ * `npm run maintain animation`: films two demonstrations, the story of a crash and a ring under churn as animated SVGs.
  * Each begins on its last frame, which has the result, and then plays from the start.
  */
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-/** `npm run languages`: lists what each catalogue lacks, and what it has in vain. `docs/how-to/change-peerscope.md` explains it. */
+/** `npm run maintain languages`: lists what each catalogue lacks, and what it has in vain. `docs/how-to/change-peerscope.md` explains it. */
 import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -8,7 +8,7 @@ import { leftInPictures } from './pictures.ts';
 import { addMissingKeys, isWarning, keysOf, review, SHIPPED_LANGUAGES, type TranslationProblem } from './review.ts';
 import { englishTexts, listedLessons, shippedRuns, sourcesOfRuns } from './texts.ts';
 
-const USAGE = `usage: npm run languages -- [CODE ...] [--add] [--prune]
+const USAGE = `usage: npm run maintain -- languages [CODE ...] [--add] [--prune]
   CODE     a language, such as es or pt-BR; by default all that have a catalogue
   --add    writes each missing key with an empty text; begins the catalogue of a new language
   --prune  the same, and deletes the unused entries`;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { root } from '../support/repository.ts';
 
 function runFailing(...options: string[]) {
-  const args = ['node_modules/vitest/vitest.mjs', 'run', 'test/scripts/testdata/failing.test.ts', ...options];
+  const args = ['scripts/test.ts', 'test/scripts/testdata/failing.test.ts', ...options];
   const env = { PATH: process.env.PATH, HOME: process.env.HOME, NO_COLOR: '1', PEERSCOPE_FAILING: '1' };
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, env, encoding: 'utf8' });
   return { isBundled: stdout.includes('from the bundle: true'), failure: stderr.slice(stderr.indexOf('FAIL')) };

@@ -31,7 +31,7 @@ const CASES = [
 test.each(CASES.map(([name, text, ...rest]) => [name, createClone(text), ...rest] as const))(
   'a test that %s',
   (_, root, args, usesBundle) => {
-    expect(findBundleForTests(root, ['run', ...args])).toBe(usesBundle ? join(root, 'dist/1-1') : null);
+    expect(findBundleForTests(root, args)).toBe(usesBundle ? join(root, 'dist/1-1') : null);
   },
 );
 
@@ -41,5 +41,5 @@ test('the bundle of an edited source is not used', () => {
   const source = join(edited, 'sim/engine.ts');
   const { ctimeMs } = statSync(source);
   while (statSync(source).ctimeMs === ctimeMs) writeFileSync(source, 'edited');
-  expect(findBundleForTests(edited, ['run', 'ring'])).toBeNull();
+  expect(findBundleForTests(edited, ['ring'])).toBeNull();
 });

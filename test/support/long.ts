@@ -1,13 +1,10 @@
-// How much a run of the tests covers. `test/README.md` explains the modes.
-
-/** Whether tests that take more than a second or two run: in every mode but those of `npm test` and `test:short`. */
-export const isLong = process.env.PEERSCOPE_LONG === '1';
+// How much a run of the tests covers. Vitest sets `MODE`, and `test/README.md` explains the modes.
 
 /** Whether cross products are complete, as in `npm run test:all`. `.ci/run` takes a sample. */
-export const isFull = process.env.PEERSCOPE_FULL === '1';
+export const isFull = process.env.MODE === 'all';
 
-/** Whether this is `npm run test:random`: all tests with new random cases. */
-export const isRandom = process.env.PEERSCOPE_RANDOM === '1';
+/** Whether tests that take more than a second or two run, as in `.ci/run` and `npm run test:all`. */
+export const isLong = isFull || process.env.MODE === 'ci';
 
 /** `PEERSCOPE_CASES=20` runs twenty times the random cases. */
 export const CASE_FACTOR = Number(process.env.PEERSCOPE_CASES ?? 1);

@@ -1,4 +1,4 @@
-/** A report agrees with its own run. `laws.ts` has the laws, and `npm run search` checks them with new seeds. */
+/** A report agrees with its own run. `laws.ts` has the laws, and `npm run maintain search` checks them with new seeds. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect } from 'vitest';

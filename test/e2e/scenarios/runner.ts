@@ -17,7 +17,7 @@ export function startRunner(): Runner {
     for (const resolve of waiting.splice(0)) resolve({ code: -1, out: '', err: 'the other process has ended' });
   };
   beforeAll(() => {
-    const execArgv = ['--disallow-code-generation-from-strings', '--import', 'tsx'];
+    const execArgv = ['--disallow-code-generation-from-strings'];
     child = fork(new URL('./run-scenarios.ts', import.meta.url), { execArgv });
     child.on('message', (outcome) => waiting.shift()?.(outcome as Outcome));
     child.on('disconnect', failAll).on('error', failAll);

@@ -1,5 +1,5 @@
 // Every check of every system catches a mutant, and finds nothing wrong with the real machine. The titles are
-// the list of checks and mutants: `npm run test:long -- test/protocols/judges --reporter=verbose`.
+// the list of checks and mutants: `npm run test:all -- test/protocols/judges --reporter=verbose`.
 
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';

@@ -1,4 +1,4 @@
-// `PEERSCOPE_PYTHON=python3.13 npm run test:long -- test/extensions/hosted/python` tests another version.
+// `PEERSCOPE_PYTHON=python3.13 npm run test:all -- test/extensions/hosted/python` tests another version.
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

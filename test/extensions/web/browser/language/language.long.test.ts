@@ -1,4 +1,4 @@
-/** The translation files are complete, and a text finds its translation. `npm run languages` lists the same findings. */
+/** The translation files are complete, and a text finds its translation. `npm run maintain languages` lists the same findings. */
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
 import { negotiateLanguage } from '../../../../../extensions/web/browser/language/negotiate.ts';
@@ -51,7 +51,7 @@ describe('the translation files', () => {
     expect(leftInPictures(lesson, EMPTY_TRANSLATIONS)).toContain('8 members');
   });
 
-  it.each(shipped)('%s lacks nothing, and its values agree (npm run languages)', (_, translations) => {
+  it.each(shipped)('%s lacks nothing, and its values agree (npm run maintain languages)', (_, translations) => {
     // A new scenario needs no translation of its title.
     const findings = review(translations, keys);
     expect(findings.filter(({ kind, section }) => kind === 'wrong' || section !== 'titles')).toEqual([]);
