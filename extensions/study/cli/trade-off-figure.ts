@@ -3,7 +3,7 @@ import * as Plot from '@observablehq/plot';
 import { heading, intervalText } from '../format.ts';
 import type { Panel } from '../panels.ts';
 import type { TradeOff } from '../trade-offs.ts';
-import { type VerticalAxis, verticalAxis } from './axes.ts';
+import { measureTicks, type VerticalAxis, verticalAxis } from './axes.ts';
 import {
   clampToAxis,
   drawFigure,
@@ -38,8 +38,8 @@ interface Ruler {
   readonly fit: <H extends Heights>(heights: H) => H;
 }
 
-/** Labels of more ticks would touch each other. */
-const HORIZONTAL_TICKS = 5;
+/** Longer labels need fewer ticks on the horizontal axis, or they would touch each other. */
+const MAX_TICK_CHARACTERS = 7;
 /** The column of the times that never ended is this many pixels to the right of the axis. */
 const ENDLESS_COLUMN = 60;
 
@@ -53,7 +53,7 @@ export function renderTradeOff(tradeOff: TradeOff, style: PlotStyle, links: read
   const room = { width: width - marginLeft - marginRight, height: height - marginTop - marginBottom };
   const hasEndlessColumn = points.some(({ across }) => across.high === Infinity);
   const insetRight = inset + (hasEndlessColumn ? ENDLESS_COLUMN : 0);
-  const x = createRuler(horizontal, [inset, room.width - insetRight], room.width - inset, HORIZONTAL_TICKS);
+  const x = createRuler(horizontal, [inset, room.width - insetRight], room.width - inset, countTicks(horizontal));
   const y = createRuler(vertical, [room.height - inset, inset], ENDLESS.dy);
   const series = all.map((each) => ({
     ...each,
@@ -113,10 +113,15 @@ function listPoints({ horizontal, vertical }: TradeOff, links: readonly string[]
 }
 
 /** A measure has the same range here as in its own plot. */
-function createRuler(panel: Panel, range: readonly number[], endlessPixel: number, maxTicks?: number): Ruler {
-  const { rows, scale, isLogarithmic } = panel;
+function chooseAxis({ rows, scale, isLogarithmic }: Panel, maxTicks?: number): VerticalAxis {
   const all = rows.map((row) => toHeights(row, scale));
-  const axis = verticalAxis(all, isLogarithmic, scale.unit === '%', maxTicks);
+  return verticalAxis(all, isLogarithmic, scale.unit === '%', maxTicks);
+}
+
+const countTicks = (horizontal: Panel) => (measureTicks(chooseAxis(horizontal)) > MAX_TICK_CHARACTERS ? 3 : 5);
+
+function createRuler(panel: Panel, range: readonly number[], endlessPixel: number, maxTicks?: number): Ruler {
+  const axis = chooseAxis(panel, maxTicks);
   const { apply: toPixel, invert } = Plot.scale({ x: { ...axis, range } });
   const toValue = (pixel: number): number => invert?.(pixel);
   return {
@@ -125,7 +130,8 @@ function createRuler(panel: Panel, range: readonly number[], endlessPixel: numbe
     toValue,
     fit(heights) {
       const clamped = clampToAxis(heights, axis);
-      const place = (end: 'value' | 'low' | 'high') => (heights[end] === Infinity ? toValue(endlessPixel) : clamped[end]);
+      const place = (end: 'value' | 'low' | 'high') =>
+        heights[end] === Infinity ? toValue(endlessPixel) : clamped[end];
       return { ...clamped, value: place('value'), low: place('low'), high: place('high') };
     },
   };
