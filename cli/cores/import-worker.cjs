@@ -1,7 +1,6 @@
 // The first module of each thread in a pool. Its argument is the URL of the worker's ES module.
 //
-// Piscina would load that module with `require`. If a thread is terminated while `require` links an
-// ES module, Node 20 aborts the whole process. Terminating it during `import` is safe.
+// It adds to each result the first error that nothing has caught, which would otherwise end the thread.
 
 // A user's module may read the arguments, so this one is removed.
 const [url] = process.argv.splice(2);

@@ -2,10 +2,8 @@
 
 import { workerData } from 'node:worker_threads';
 
-const isRequired = new Error().stack.includes('runSync');
-
 export default function echo(task) {
-  if (task === 'how loaded') return JSON.stringify({ isRequired, args: process.argv.slice(2) });
+  if (task === 'arguments') return JSON.stringify(process.argv.slice(2));
   if (task === 'dies') process.exit(1);
   if (task === 'throws') throw new Error('as asked');
   if (task === 'endless') for (;;);

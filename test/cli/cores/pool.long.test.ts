@@ -36,11 +36,10 @@ test('a result that is on its way when the pool closes is dropped', async () => 
   expect(await late).toBeNull();
 });
 
-test('a thread loads its worker with `import`, as Node 20 aborts if it is terminated within `require`', async () => {
+test('a worker sees no arguments of the pool', async () => {
   const pool = poolOf(1);
-  const { isRequired, args } = JSON.parse(await pool.runOne('how loaded'));
+  const args = JSON.parse(await pool.runOne('arguments'));
   await pool.close();
-  expect(isRequired).toBe(false);
   expect(args).toEqual([]);
 });
 

@@ -32,7 +32,8 @@ function viewBytes(name: string, data: unknown): Uint8Array {
 }
 
 function fillIntegers(array: Uint8Array): Uint8Array {
-  if (!ArrayBuffer.isView(array) || !/int/i.test(array[Symbol.toStringTag]))
+  if (!ArrayBuffer.isView(array)) throw createTypeError('array', 'a view of an ArrayBuffer', array);
+  if (!/int/i.test(array[Symbol.toStringTag]))
     throw new DOMException('getRandomValues needs a typed array of integers', 'TypeMismatchError');
   if (array.byteLength > 65_536)
     throw new DOMException('getRandomValues fills at most 65,536 bytes', 'QuotaExceededError');
