@@ -3,11 +3,13 @@
 
 import { spawnSync } from 'node:child_process';
 
+const FOLDERS = 'sim protocols extensions lib player loader cli tui test bench scripts';
+
 const CHECKS = [
   { name: 'format', command: 'biome check --linter-enabled=false', remedy: 'npm run format corrects it' },
   { name: 'lint', command: 'biome lint --error-on-warnings', remedy: 'each message says what to write instead' },
   { name: 'types', command: 'npm run --silent types', remedy: 'npm run types shows it again' },
-  { name: 'imports', command: 'node scripts/import-rules.mjs', remedy: 'each rule gives its reason' },
+  { name: 'imports', command: `depcruise --output-type err-long ${FOLDERS}`, remedy: 'each rule gives its reason' },
 ];
 
 const names = CHECKS.map(({ name }) => name);

@@ -27,7 +27,11 @@ export function lendPackages({ path }: SmallRepository): void {
   symlinkSync(join(root, 'node_modules'), join(path, 'node_modules'), 'junction');
 }
 
-const TOOLS = { biome: '@biomejs/biome/bin/biome', tsc: 'typescript/bin/tsc' };
+const TOOLS = {
+  biome: '@biomejs/biome/bin/biome',
+  depcruise: 'dependency-cruiser/bin/dependency-cruiser.mjs',
+  tsc: 'typescript/bin/tsc',
+};
 
 /** Runs one of this repository's tools in the small one, and gives what it printed. */
 export function run(
