@@ -98,7 +98,7 @@ const exercise = (lines: string, seeds: readonly number[]) => ({
 test('a wrong first seed of an exercise stands at the start of its scenario', () => {
   expect(validateExercise(exercise('expect: { open: always }', [1.5, 2]), clerks)).toEqual({
     path: ['lesson', 'exercise', 'scenario'],
-    what: 'seed: found 1.5, expected a whole number or a string',
+    what: 'seed: found 1.5, expected a whole number',
     inside: { line: 1, column: 1 },
   });
 });

@@ -23,7 +23,7 @@ mistakesIn('the top of a scenario', [
     '4:18 traits.order: found "random", expected one of: fifo, lifo',
   ],
   ['a seed that is a list', 'seed: [ 1 ]', '4:7 seed: found a list, expected a whole number or a string'],
-  ['a fractional seed', 'seed: 1.5', '4:7 seed: found 1.5, expected a whole number or a string'],
+  ['a fractional seed', 'seed: 1.5', '4:7 seed: found 1.5, expected a whole number'],
   [
     'a check that is no word of the language',
     'check: sometimes',
