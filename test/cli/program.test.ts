@@ -92,3 +92,9 @@ test('a missing binary of esbuild is no bug in Peerscope', async () => {
   const { code, err } = await inShell(async (shell) => reportError(error, shell));
   expect([code, err]).toEqual([2, expect.stringContaining('npm install')]);
 });
+
+test('a lack of address space for WebAssembly is no bug, and names the option that helps', async () => {
+  const error = new RangeError('WebAssembly.Memory(): could not allocate memory');
+  const { code, err } = await inShell(async (shell) => reportError(error, shell));
+  expect([code, err]).toEqual([2, expect.stringContaining('NODE_OPTIONS=--disable-wasm-trap-handler')]);
+});
