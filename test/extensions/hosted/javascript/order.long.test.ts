@@ -77,13 +77,14 @@ test('callbacks, promises and unhandled rejections come in the order of the real
   for (const [i, source] of sources.entries()) expect(lines[i], source).toBe(expected[i]);
 });
 
+// Node 26 evaluates an ES module like a script. The realm keeps its order, on which stored runs depend.
 test.each([
-  ['main.cjs', ['tick', 'promise']],
-  ['main.mjs', ['promise', 'tick']],
-])('at the top level of %s, the order is %j', (name, order) => {
+  ['main.cjs', ['tick', 'promise'], ['tick', 'promise']],
+  ['main.mjs', ['promise', 'tick'], ['tick', 'promise']],
+])('at the top level of %s, the order is %j, and in Node %j', (name, inRealm, inNode) => {
   const source = `Promise.resolve().then(() => console.log('promise')); process.nextTick(console.log, 'tick')`;
   const file = writeProgram(root, { [name]: source });
-  expect([runProgram(file).lines, runInNode(file)]).toEqual([order, order]);
+  expect([runProgram(file).lines, runInNode(file)]).toEqual([inRealm, inNode]);
 });
 
 test('timers fire by their time, and at one time in the order in which they were set', () => {
