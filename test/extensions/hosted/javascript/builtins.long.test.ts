@@ -11,6 +11,7 @@ import { runInNode, runProgram, type Transcript } from './harness.ts';
 const root = temporaryFolder();
 const run = (source: string) => runProgram(writeProgram(root, source));
 
+const urlOf = (path: string) => new URL(`../../../../${path}`, import.meta.url).href;
 const readData = (name: string) => readFileSync(join(import.meta.dirname, 'testdata', name), 'utf8');
 
 for (const section of readData('builtins.txt').split('\n# ').slice(1)) {
@@ -66,13 +67,26 @@ test("the locale is en-US, whatever the computer's is", () => {
       console.log(new Intl[name](locales, name === 'DisplayNames' ? { type: 'region' } : {}).resolvedOptions().locale.slice(0, 2)) }`,
   );
   // A process reads its locale once, when it starts.
-  const resolve = (path: string) => new URL(`../../../../${path}`, import.meta.url).href;
   const outer = writeProgram(root, {
-    'main.mjs': `await import('${resolve('scripts/typescript.mjs')}');
-      const { loadScript } = await import('${resolve('extensions/hosted/javascript/index.ts')}');
+    'main.mjs': `await import('${urlOf('scripts/typescript.mjs')}');
+      const { loadScript } = await import('${urlOf('extensions/hosted/javascript/index.ts')}');
       for (const line of loadScript(${JSON.stringify(file)}).start({ name: 'n1', seed: 1 }).step(0, null).lines) console.log(line)`,
   });
   expect(runInNode(outer, 'tr_TR.UTF-8')).toEqual(runInNode(file));
+});
+
+test("the legacy API of url causes no warning on the simulator's own terminal", () => {
+  const file = writeProgram(
+    root,
+    `const url = require('url'); url.parse('/a').resolve('b'); url.format('/a'); url.resolve('/a', 'b'); url.resolveObject('/a', 'b')`,
+  );
+  const outer = writeProgram(root, {
+    'main.mjs': `await import('${urlOf('scripts/typescript.mjs')}');
+      const { loadScript } = await import('${urlOf('extensions/hosted/javascript/index.ts')}');
+      process.on('warning', ({ code }) => console.log(code));
+      console.log(loadScript(${JSON.stringify(file)}).start({ name: 'n1', seed: 1 }).step(0, null).exit.message)`,
+  });
+  expect(runInNode(outer)).toEqual(['exit code 0']);
 });
 
 test.each([
