@@ -1,3 +1,2 @@
-// The tests of `docs/how-to/test-properties.md` run here. `test/e2e/package/` plants bugs for them.
+// The own properties of `docs/how-to/test-properties.md`. `test/e2e/package/` runs its other tests, also with mutants.
 import '../../../docs/examples/own-properties.test.ts';
-import '../../../docs/examples/properties.test.ts';
