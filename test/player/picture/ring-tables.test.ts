@@ -38,6 +38,20 @@ it.each([
   expect(texts.filter(({ isLabel }) => isLabel)).toHaveLength(ids.length);
 });
 
+it('a long label does not squeeze between two tables', () => {
+  const ids = [5, 14, 22, 30, 41, 56];
+  const rows = times(6, (i) => ({ cells: [String(i + 1), '10', '20'] }));
+  const tables = ids.map((process) => ({ process, title: '', columns: ['i', 'start', 'successor'], rows }));
+  const marks = ids.map((id) => markWith({ process: id, at: id / 64, label: id === 22 ? '22→30 fixed' : `${id}` }));
+  for (let height = 50; height <= 60; height += 0.5) {
+    const scene = sceneWith({ form: 'ring', marks, tables, showsAllTables: true });
+    const layout = arrangeScene(scene, { ...LAPTOP, width: 102, height });
+    const labels = layout.texts.filter(({ isLabel }) => isLabel).map((text) => layout.boxOf(text));
+    expect(labels).toHaveLength(ids.length);
+    expect(labels.filter((box) => layout.tables.some((table) => overlaps(box, boxAround(table, table))))).toEqual([]);
+  }
+});
+
 it('a table is inside the picture and outside the ring, and covers no other table and no label', async () => {
   const ids = fc.uniqueArray(fc.integer({ min: 0, max: 31 }), { minLength: 1, maxLength: 9 });
   await fc.assert(
