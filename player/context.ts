@@ -31,6 +31,8 @@ export interface SessionContext {
   selected: Address | null;
   /** Whether the user looks at the detailed screen, which tells no stories. */
   isDetailed: boolean;
+  /** Whether a ring has its table of files. Until the user chooses, that depends on what the picture is about. */
+  showsFiles: boolean | undefined;
   /** The bookmarks of all timelines. */
   bookmarks: readonly PlacedBookmark[];
 }

@@ -57,6 +57,9 @@ export function dispatch(context: SessionContext, lesson: LessonController, acti
     case 'showDetails':
       context.isDetailed = action.isDetailed;
       return null;
+    case 'showFiles':
+      context.showsFiles = action.isShown;
+      return null;
     case 'follow':
       view.followNext(context);
       return null;

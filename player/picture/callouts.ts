@@ -1,5 +1,7 @@
 /** Which callouts of a ring get a label first, and in which tone. Both UIs use this. */
 import type { SceneCallout } from '../../sim/contract/callout.ts';
+import type { SceneTone } from '../../sim/index.ts';
+import { COPY } from './file-table.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
 import { INVOLVED, NOTABLE } from './weight.ts';
 
@@ -39,10 +41,13 @@ export function rankCallouts(scene: ShownScene): Record<'damage' | 'changes', re
   return { damage: interleave(['wrong', 'crashed']), changes: isFocused(scene) ? [] : interleave(CHANGES) };
 }
 
-/** `◇7`; empty if the keys are drawn. */
-export const formatKeyCount = ({ keyCount }: ShownNode) => (keyCount === undefined ? '' : `◇${keyCount}`);
+/** What a peer holds: `■v2` for its copy of the followed file, or else `◇7` for keys that are not drawn. */
+export function formatHolding({ copy, keyCount }: ShownNode): string {
+  if (copy !== undefined) return COPY + (copy.version ?? '');
+  return keyCount === undefined ? '' : `◇${keyCount}`;
+}
 
-/** For a ring that is drawn to scale: after each name, the shortest words of its callout, and its number of keys. */
+/** For a ring that is drawn to scale: after each name, the shortest words of its callout, and what it holds. */
 export function addCallouts(scene: ShownScene, translate = (text: string) => text): readonly ShownNode[] {
   if (scene.callouts === undefined) return scene.marks;
   const { damage, changes } = rankCallouts(scene);
@@ -50,13 +55,18 @@ export function addCallouts(scene: ShownScene, translate = (text: string) => tex
   return scene.marks.map((node) => {
     if (node.tone === 'faded') return node;
     const { kind, pointsTo, words = [] } = chosen.get(node.process ?? -1) ?? {};
-    const keys = ` ${formatKeyCount(node)}`.trimEnd();
-    if (kind === undefined) return keys === '' ? node : { ...node, callout: [keys, 'quiet'] };
+    const keys = ` ${formatHolding(node)}`.trimEnd();
+    if (kind === undefined) return keys === '' ? node : { ...node, callout: [keys, chooseHoldingTone(node)] };
     const tone = CALLOUT_TONES[kind];
     const pointer = pointsTo === undefined ? '' : `→${pointsTo}`;
     const callout = [`${pointer} ${translate(words.at(-1) ?? '')}${keys}`, tone] as const;
     return node.weight >= INVOLVED ? { ...node, callout } : { ...node, callout, tone, note: '', weight: NOTABLE };
   });
+}
+
+function chooseHoldingTone({ copy }: ShownNode): SceneTone {
+  if (copy === undefined) return 'quiet';
+  return copy.isStale ? 'wrong' : 'sought';
 }
 
 /** For a picture with little room. A symbol shows a crash, but the line to a close neighbour is too short to see. */

@@ -1,5 +1,6 @@
 /** The legend and the tones of a scene, and helpers for rich text. Both UIs use them. */
 import type { RichText, Scene, SceneCell, SceneLink, SceneNode, SceneTone } from '../../sim/index.ts';
+import { COPY } from './file-table.ts';
 
 export const plainText = (words: RichText) => words.map((each) => (typeof each === 'string' ? each : each[0])).join('');
 
@@ -88,6 +89,7 @@ export function buildLegend({ marks: nodes, links = [], arrows = [], form }: Sce
     { word: arrows.some(({ isDuplicate }) => isDuplicate) ? 'duplicate' : '', link: 'duplicate' as const },
     ...different.filter(({ node }) => node.state === 'up'),
     ...[...new Set(nodes.flatMap(({ timer }) => timer?.word ?? []))].map((word) => ({ word, isTimer: true as const })),
+    { word: nodes.some(({ copy }) => copy) ? 'copy of the file' : '', text: COPY },
     { word: nodes.some(({ keyCount }) => keyCount) ? 'number of keys' : '', text: '◇' },
     { word: nodes.some(({ queue }) => queue) ? 'queued request' : '', text: '▮' },
     { word: nodes.some(({ waits }) => waits) ? 'waits for responses' : '', text: '◕' },

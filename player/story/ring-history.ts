@@ -97,7 +97,11 @@ export class RingHistory {
   /** The present scene, without any focus but that request. */
   drawScene(followed: OperationRecord | null): ShownScene {
     const none = { selected: null, explained: null, isHeld: false, answers: [], trace: [], violation: [] };
-    return buildScene(this.player.simulation, { ...none, followed, recentUs: CHANGE_US }, this.texts);
+    return buildScene(
+      this.player.simulation,
+      { ...none, followed, recentUs: CHANGE_US, showsFiles: false },
+      this.texts,
+    );
   }
 
   /** Whether the log goes back to that time, or as far as it can. The arrows of requests come from it. */

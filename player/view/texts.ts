@@ -5,6 +5,7 @@ import {
   formatDuration,
   type Kinded,
   type OperationRecord,
+  type Simulation,
   type System,
   type World,
 } from '../../sim/index.ts';
@@ -20,13 +21,19 @@ import { describeFaults } from '../story/fault-text.ts';
 export class Texts {
   readonly system: System;
   readonly world: World;
+  private readonly run: Pick<Simulation, 'judged'> | undefined;
   private readonly cache = new WeakMap<LogEntry, string>();
   /** Each frame asks for the selected node's state and the one before. A server's may be huge. */
-  private lastStates: readonly { readonly state: unknown; readonly readable: unknown }[] = [];
+  private lastStates: readonly { readonly state: unknown; readonly judged: unknown; readonly readable: unknown }[] = [];
 
-  constructor(system: System, world: World) {
+  constructor(system: System, world: World, run?: Pick<Simulation, 'judged'>) {
     this.system = system;
     this.world = world;
+    this.run = run;
+  }
+
+  get judged(): unknown {
+    return this.run?.judged;
   }
 
   /** Empty for no process, such as the sender of a timer: a list leaves that cell blank. */
@@ -63,7 +70,9 @@ export class Texts {
   /** Only the result of an outcome, for a narrow list. */
   brief(outcome: unknown): string {
     const named = (address: Address) => nameOf(address, this);
-    return this.system.describe?.brief?.(outcome as Kinded, named, this.world.config) ?? this.outcome(outcome);
+    return (
+      this.system.describe?.brief?.(outcome as Kinded, named, this.world.config, this.judged) ?? this.outcome(outcome)
+    );
   }
 
   /** What happened, without its time and place. */
@@ -125,8 +134,10 @@ export class Texts {
   }
 
   state(state: unknown): unknown {
-    const known = this.lastStates.find((each) => each.state === state) ?? {
+    const { judged } = this;
+    const known = this.lastStates.find((each) => each.state === state && each.judged === judged) ?? {
       state,
+      judged,
       readable: readableState(state, this),
     };
     this.lastStates = [known, ...this.lastStates.filter((each) => each !== known).slice(0, 1)];

@@ -16,6 +16,8 @@ import {
   type OfKind,
   type RequestId,
 } from '../../sim/protocol.ts';
+import type { JudgeState } from './judge/state.ts';
+import { nameCopy, nameFiles } from './judge/versions.ts';
 import {
   type DeferredGoal,
   isKnown,
@@ -212,9 +214,6 @@ export function listText(peers: readonly Peer[], nameOf: NameOf, separator = ' '
   return peers.map((peer) => peerText(peer, nameOf)).join(separator);
 }
 
-const filesText = (files: readonly SharedFile[]) =>
-  files.length === 1 ? files[0].name : counted(files.length, 'file');
-
 // Sizes on the wire, in bytes.
 
 /** Addresses, ports and lengths of a packet, and the message's kind. */
@@ -244,7 +243,7 @@ const filesMessage = (
 ): MessageKind<Kinded & WithContents & { readonly files: readonly SharedFile[] }> => ({
   purpose,
   bytes: ({ files, contentBytes = 0 }) => HEADER + FILE * files.length + 8 + contentBytes,
-  text: ({ kind, files }) => `${kind} ${filesText(files)}`,
+  text: ({ kind, files }, _nameOf, judged?: JudgeState) => `${kind} ${nameFiles(files, judged)}`,
 });
 
 const findMessage = (purpose: Purpose): MessageKind<FindSuccessor> => ({
@@ -322,14 +321,15 @@ export const MESSAGES: MessageTable<Message> = {
 
   store: {
     ...filesMessage('files'),
-    text: ({ files, copies }) => `store ${filesText(files)}, ${counted(copies, 'copy', 'copies')}`,
+    text: ({ files, copies }, _nameOf, judged?: JudgeState) =>
+      `store ${nameFiles(files, judged)}, ${counted(copies, 'copy', 'copies')}`,
   },
   stored: { purpose: 'files', bytes: HEADER + NUMBER, text: ({ holders }) => `stored by ${holders}` },
   fetch: { purpose: 'files', bytes: HEADER + FILE, text: ({ name }) => `fetch ${name}` },
   file: {
     purpose: 'files',
     bytes: ({ contentBytes = 0 }) => HEADER + FILE + contentBytes,
-    text: ({ file }) => `file ${file.name}`,
+    text: ({ file }, _nameOf, judged?: JudgeState) => `file ${nameCopy(file, judged)}`,
   },
   noFile: { ...plain('files'), isRefusal: true },
   size: { purpose: 'files', bytes: HEADER + 8, text: ({ bytes }) => `size: ${counted(bytes, 'byte')}` },

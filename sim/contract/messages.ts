@@ -22,8 +22,8 @@ export interface MessageKind<M> {
   readonly bytes: number | ((message: M) => number);
   /** @internal A reply that says that its request was not served. Pictures do not draw it in green. */
   readonly isRefusal?: true;
-  /** The message in a few words, for people. Default: its kind. */
-  text?(message: M, nameOf: NameOf): string;
+  /** The message in a few words, for people. Default: its kind. For `judged`, see `Describe`. */
+  text?(message: M, nameOf: NameOf, judged?: unknown): string;
 }
 
 /** One entry for each kind of message that a system sends. The compiler reports a missing kind. */
@@ -82,8 +82,13 @@ export function kindOf<M extends Kinded>(table: MessageTable<M> | undefined, mes
 }
 
 /** The system's text for a message; by default its kind and the rest as JSON. */
-export function messageText<M extends Kinded>(table: MessageTable<M> | undefined, message: M, nameOf: NameOf): string {
-  return kindOf(table, message)?.text?.(message, nameOf) ?? plainText(message);
+export function messageText<M extends Kinded>(
+  table: MessageTable<M> | undefined,
+  message: M,
+  nameOf: NameOf,
+  judged?: unknown,
+): string {
+  return kindOf(table, message)?.text?.(message, nameOf, judged) ?? plainText(message);
 }
 
 /** A value as its kind, and the rest as JSON: `ask {"key":3}`. */

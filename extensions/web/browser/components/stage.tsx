@@ -16,6 +16,7 @@ import type { SceneGrid, SceneGridRow } from '../../../../sim/index.ts';
 import { t, tRun } from '../language/t.ts';
 import { isOpenChoice } from '../lesson/question.tsx';
 import { CLOSE_UP_HEIGHT, CloseUpPane, fitCloseUp, hasRoomForPanes } from '../picture/close-up.tsx';
+import { FileTable, measureFileTable } from '../picture/file-table.tsx';
 import { GestureOverlay } from '../picture/gesture-overlay.tsx';
 import { Picture } from '../picture/picture.tsx';
 import { layOutView } from '../picture/viewport.ts';
@@ -37,9 +38,11 @@ export function Stage({ state, page, act, onRoom }: StageProps & { readonly onRo
   const whole = useElementSize(box);
   const hasRoom = hasRoomForPanes(whole);
   useEffect(() => onRoom?.(hasRoom), [onRoom, hasRoom]);
-  const closeUp = hasRoom && page.closeUp !== null ? fitCloseUp(page.closeUp, whole.width) : null;
-  const below = closeUp === null ? 0 : CLOSE_UP_HEIGHT;
-  const size = { width: whole.width, height: whole.height - below };
+  const closeUp =
+    hasRoom && page.closeUp !== null && page.scene.files === undefined ? fitCloseUp(page.closeUp, whole.width) : null;
+  const forFiles = measureFileTable(page, whole);
+  const below = closeUp === null ? forFiles.height : CLOSE_UP_HEIGHT;
+  const size = { width: whole.width - forFiles.width, height: whole.height - below };
   const { frame, zoomBy, showAll } = useZoom(picture, size, !page.hops);
   const { width, height } = size;
   const view = layOutView(page, frame);
@@ -101,10 +104,11 @@ export function Stage({ state, page, act, onRoom }: StageProps & { readonly onRo
           {!page.playing && <ScreenReaderTable page={page} />}
           <Messages state={state} page={page} view={view} />
           {closeUp !== null && <CloseUpPane closeUp={closeUp} width={width} onSelect={onSelect} />}
+          <FileTable page={page} room={forFiles} act={act} />
           {/* The buttons would cover the last cells of a grid, a table or a card. */}
           <div
             className="zoom"
-            style={closeUp === null ? undefined : { bottom: below }}
+            style={{ right: forFiles.width, bottom: below }}
             hidden={isWhole && (page.scene.grid !== undefined || tables.length + cards.length > 0)}
           >
             {!isWhole && (

@@ -44,7 +44,8 @@ const WORDS: PictureWords = {
 export function layOutView(page: PageState, frame: ZoomState): PictureView {
   const { scene, lesson } = page;
   const { width, height, scale, left, top } = frame;
-  const hasTables = scene.showsAllTables === true && lesson === null && page.explanation === null;
+  const hasTables =
+    scene.showsAllTables === true && scene.files === undefined && lesson === null && page.explanation === null;
   const unit = chooseUnit(page, frame, hasTables);
   // Finger tables take most of the room for callouts.
   const callouts = hasTables ? keepPointers(scene) : scene.callouts;

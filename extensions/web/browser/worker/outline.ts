@@ -30,7 +30,7 @@ export async function computeOutline({ run }: { readonly run: RunData }, { syste
   // The outline is without injections, and recorded outputs cover such a run only up to the first.
   const [injection] = replay?.recording.outputs === undefined ? [] : injectionsOf(replay.recording);
   const player = new Player(plan, injection === undefined ? plan.durationUs : Math.max(0, injection.us - 1));
-  const texts = new Texts(plan.system, player.simulation.world);
+  const texts = new Texts(plan.system, player.simulation.world, player.simulation);
   player.log.mute(true);
   while (player.forward(Infinity, SLICE) >= SLICE && player.simulation.events <= MAX_EVENTS) {
     await new Promise((resolve) => setTimeout(resolve, 0));

@@ -28,7 +28,7 @@ describe('if replica 30 has missed the second upload', () => {
   test('the keys are not in place, but none is lost', () => {
     const { verdict, violation } = run([...MISSED, DOWNLOAD]);
     expect(verdict).toBe('correct');
-    expect(violation('keys in place')).toBe('30 does not have the last upload of a (key 15)');
+    expect(violation('keys in place')).toBe('30 does not have a v2 (key 15)');
     expect(violation('no stored key lost')).toBe(null);
   });
 
@@ -37,7 +37,7 @@ describe('if replica 30 has missed the second upload', () => {
   test('and the other holders crash, the download is stale and the file is lost', () => {
     const { verdict, violation } = run(CRASHED);
     expect(verdict).toBe('stale');
-    expect(violation('no stored key lost')).toBe('no live member has the last upload of a (key 15)');
+    expect(violation('no stored key lost')).toBe('no live member has a v2 (key 15)');
   });
 });
 

@@ -41,7 +41,7 @@ function scan({ world, judged }: Simulation) {
 }
 
 function check({ world, judged }: Simulation): ReturnType<typeof scan> {
-  const listLabels = (message: string) => message.match(/\S+ \(key \d+\)/g) ?? [];
+  const listLabels = (message: string) => message.replace(/ v\d+(?= \()/g, '').match(/\S+ \(key \d+\)/g) ?? [];
   const lost = checkNoKeyLost(world, judged)?.message ?? '';
   const misplaced = checkKeysInPlace(world, judged) ?? undefined;
   return {
