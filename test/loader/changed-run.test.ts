@@ -12,25 +12,26 @@ const folder = temporaryFolder();
 const run = (...args: string[]) => sim(args, { env: { INIT_CWD: folder }, systems });
 
 /** The arguments of the command in a lecture's last bookmark. */
-function readLastCommand(system: string): readonly string[] {
-  const file = `scenarios/lectures/${system}-crash.recording`;
+function readLastCommand(lecture: string): readonly string[] {
+  const file = `scenarios/lectures/${lecture}.recording`;
   const { note } = bookmarksOf(readRecording(readFileSync(file), file)).at(-1);
   const [, line] = /^`\.\/peerscope (.*)`$/.exec(note);
   return line.match(/"[^"]*"|\S+/g).map((word) => word.replaceAll('"', ''));
 }
 
 const ENDINGS = [
-  ['chord', /12[.\d]*s +2: lookup 59 +✓/],
-  ['supernode', / 6s +↳ south: removes zoe/],
-  ['superpeer', /searches +3 +0 +0 /],
-  ['news', /east: 1 item after 1 retry/],
-  ['gossip', /forgets the list of \w+ although it is up/],
+  ['chord-replicas', /1m44[.\d]*s +8: download notes.pdf \(key 30\) +✓/],
+  ['chord-crash', /12[.\d]*s +2: lookup 59 +✓/],
+  ['supernode-crash', / 6s +↳ south: removes zoe/],
+  ['superpeer-crash', /searches +3 +0 +0 /],
+  ['news-crash', /east: 1 item after 1 retry/],
+  ['gossip-crash', /forgets the list of \w+ although it is up/],
 ] as const;
 
 test.each(ENDINGS)(
-  'the last command of the lecture on %s has its effect only with its first setting',
-  async (system, effect) => {
-    const command = readLastCommand(system);
+  'the last command of the lecture %s has its effect only with its first setting',
+  async (lecture, effect) => {
+    const command = readLastCommand(lecture);
     const { out } = await run(...command, '--quiet');
     expect(out).toMatch(/^This is not the recorded run/);
     expect(out).toMatch(effect);
@@ -43,15 +44,15 @@ test.each(ENDINGS)(
 /** With seed 2, the agent of the news lecture first chooses the service that does not crash. */
 const SEEDS = isFull ? Array.from({ length: 20 }, (_, index) => index + 1) : [2];
 
-test.each(ENDINGS)('the setting, and not the seed, causes the effect in the lecture on %s', async (system, effect) => {
-  const command = readLastCommand(system);
+test.each(ENDINGS)('the setting, and not the seed, causes the effect in the lecture %s', async (lecture, effect) => {
+  const command = readLastCommand(lecture);
   let lucky = 0;
   for (const seed of SEEDS) {
     expect((await run(...command, `--seed=${seed}`)).out).toMatch(effect);
     if (effect.test((await run(...command.with(3, 'strict=false'), `--seed=${seed}`)).out)) lucky++;
   }
   // Even a slow stabilization sometimes falls between Chord's crash and its lookup.
-  expect(lucky).toBeLessThanOrEqual(system === 'chord' ? SEEDS.length / 4 : 0);
+  expect(lucky).toBeLessThanOrEqual(lecture === 'chord-crash' ? SEEDS.length / 4 : 0);
 });
 
 test('the lecture on news stops right after the health check that it names', async () => {
@@ -62,9 +63,9 @@ test('the lecture on news stops right after the health check that it names', asy
   expect(us / 1e6 - Number(seconds)).toSatisfy((after) => after >= 0 && after < 1);
 });
 
-test.each(ENDINGS)('a setting without effect gives the recorded verdicts and latencies of %s', async (system) => {
+test.each(ENDINGS)('a setting without effect gives the recorded verdicts and latencies of %s', async (lecture) => {
   const report = async (...more: string[]) =>
-    JSON.parse((await run('replay', `lectures/${system}-crash`, '--json', ...more)).out);
+    JSON.parse((await run('replay', `lectures/${lecture}`, '--json', ...more)).out);
   const [recorded, changed] = [await report(), await report('--set', 'strict=false')];
   const outcomes = ({ operations }: Report) => operations.map(({ verdicts, latency }) => ({ verdicts, latency }));
   expect(outcomes(changed)).toEqual(outcomes(recorded.parts.at(-1)));

@@ -49,14 +49,13 @@ function describeSystem(
   const scenarios = runs.filter(({ system, lesson }) => system === name && lesson === null);
   const isFeatured = (run: SiteRun) =>
     [`play/${name}`, `demo/${name}`, `originals/${name}`, ...TYPICAL].includes(run.name);
-  const lecture = scenarios.find(({ isLecture }) => isLecture);
   return {
     name,
     title,
     // A user's own system has no introduction, but the editor knows it.
     address: hasPage(`docs/systems/${name}`) ? `docs/systems/${name}.html` : 'edit.html',
     demonstration: scenarios.some((run) => run.name === `demo/${name}`) ? runPath(`demo/${name}`) : null,
-    lecture: lecture === undefined ? null : runPath(lecture.name),
+    lectures: scenarios.filter(({ isLecture }) => isLecture).map(toEntry),
     featured: scenarios.filter(isFeatured).map(toEntry),
     others: scenarios.filter((run) => !isFeatured(run)).map(toEntry),
   };

@@ -63,8 +63,8 @@ export interface SystemEntry extends ScenarioEntry {
   readonly name: string;
   /** The URL of its five-minute demonstration; null for a user's own system. */
   readonly demonstration: string | null;
-  /** The URL of its lecture; null if it has none. */
-  readonly lecture: string | null;
+  /** The first one is its introduction. */
+  readonly lectures: readonly ScenarioEntry[];
   /** Always listed. The last one is the picture of its card. */
   readonly featured: readonly ScenarioEntry[];
   /** Listed on request. */

@@ -1,4 +1,4 @@
-/** The five-minute demonstration and the lecture of each system, with which the start page begins. */
+/** The five-minute demonstration and the lectures of each system, with which the start page begins. */
 import { siteUrl } from '../hosting.ts';
 import { t } from '../language/t.ts';
 import { Card } from './card.tsx';
@@ -30,14 +30,12 @@ export function DemonstrationsSection({ systems }: Pick<Contents, 'systems'>) {
 }
 
 function Lectures({ systems }: Pick<Contents, 'systems'>) {
-  const links = sortSystems(systems).flatMap(({ name, title, lecture }) =>
-    lecture === null ? (
-      []
-    ) : (
-      <a key={name} href={siteUrl(lecture)}>
-        {systemSummaries()[name]?.[0] ?? title}
+  const links = sortSystems(systems).flatMap(({ name, title, lectures }) =>
+    lectures.map((lecture, index) => (
+      <a key={lecture.address} href={siteUrl(lecture.address)}>
+        {index === 0 ? (systemSummaries()[name]?.[0] ?? title) : t(lecture.title)}
       </a>
-    ),
+    )),
   );
   if (links.length === 0) return null;
   return (

@@ -44,7 +44,9 @@ describe.skipIf(executablePath === undefined)('the start page', () => {
     const page = await open('index.html', { reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
     await page.locator('.card').first().waitFor();
     const links = await page.locator('main a').evaluateAll((all) => all.slice(0, 5).map(({ href }) => href));
-    expect(links.map((link) => /demo\/(\w+)/.exec(link)?.[1]).join()).toBe('chord,supernode,superpeer,news,gossip');
+    expect(links.map((link) => /demo\/(\w+)/.exec(link)?.[1]).join()).toBe(
+      'chord,chord,supernode,superpeer,news,gossip',
+    );
     await page.goto(`${links[2]}#0:09.5`);
     for (const layout of ['.page', '.page.large']) {
       await page.locator(`${layout} #picture .used`, { hasText: /map\.png.*zoe/ }).waitFor();
@@ -53,7 +55,7 @@ describe.skipIf(executablePath === undefined)('the start page', () => {
     }
   });
 
-  it('offers the lecture of each system on its first screen', async () => {
+  it('offers the lectures of each system on its first screen', async () => {
     const page = await open('index.html', { reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
     const lectures = page.getByRole('navigation', { name: 'Lectures' });
     const { y, height } = await lectures.boundingBox();
