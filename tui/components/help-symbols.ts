@@ -59,6 +59,7 @@ export const SYMBOL_GROUPS: readonly SymbolGroup[] = [
       ['◉', 'a peer of the followed request'],
       ['◆ ◇', 'the key of the followed request, and a stored key'],
       ['◇9', 'the peer owns nine stored keys; replicas do not count'],
+      ['■', 'a peer that holds the followed file'],
       ['┈', 'a finger of the selected peer'],
       ['┈▷', 'a referral: one peer has named the other in its response, and no message goes this way'],
       ['+ −', 'a peer has just joined, or left'],
