@@ -108,7 +108,7 @@ export function Stage({ state, page, act, onRoom }: StageProps & { readonly onRo
           {/* The buttons would cover the last cells of a grid, a table or a card. */}
           <div
             className="zoom"
-            style={{ right: forFiles.width, bottom: below }}
+            style={forFiles.width + below === 0 ? undefined : { right: forFiles.width, bottom: below }}
             hidden={isWhole && (page.scene.grid !== undefined || tables.length + cards.length > 0)}
           >
             {!isWhole && (

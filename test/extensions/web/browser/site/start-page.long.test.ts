@@ -44,9 +44,7 @@ describe.skipIf(executablePath === undefined)('the start page', () => {
     const page = await open('index.html', { reducedMotion: 'reduce', viewport: { width: 1280, height: 720 } });
     await page.locator('.card').first().waitFor();
     const links = await page.locator('main a').evaluateAll((all) => all.slice(0, 5).map(({ href }) => href));
-    expect(links.map((link) => /demo\/(\w+)/.exec(link)?.[1]).join()).toBe(
-      'chord,chord,supernode,superpeer,news,gossip',
-    );
+    expect(links.map((link) => /demo\/(\w+)/.exec(link)?.[1]).join()).toBe('chord,supernode,superpeer,news,gossip');
     await page.goto(`${links[2]}#0:09.5`);
     for (const layout of ['.page', '.page.large']) {
       await page.locator(`${layout} #picture .used`, { hasText: /map\.png.*zoe/ }).waitFor();
@@ -62,7 +60,7 @@ describe.skipIf(executablePath === undefined)('the start page', () => {
     expect(y + height).toBeLessThanOrEqual(720);
     const links = await lectures.getByRole('link').evaluateAll((all) => all.map(({ href }) => href));
     expect(links.map((link) => /lectures\/([a-z]+)/.exec(link)?.[1]).join()).toBe(
-      'chord,supernode,superpeer,news,gossip',
+      'chord,chord,supernode,superpeer,news,gossip',
     );
   });
 
