@@ -64,7 +64,7 @@ export type NewsTraits = Readonly<typeof DESCRIBED>;
 export const VARIANTS = {
   described: {
     description:
-      'As described, with seven design flaws: dead nodes, duplicate publications, lost updates, non-atomic reads, orphaned news, no failover, retry storms.',
+      'As described, with design flaws such as dead nodes, duplicate publications, lost updates, non-atomic reads, orphaned news, no failover, retry storms.',
     traits: DESCRIBED,
   },
   hardened: {
