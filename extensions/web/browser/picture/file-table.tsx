@@ -79,6 +79,9 @@ export function FileTable({ page: { scene, peers, lesson }, room, act }: FileTab
               </tbody>
             </table>
           ))}
+          <p className="hint">
+            <Words words={summarizeFiles(files)} />
+          </p>
           {brief.length > 0 && (
             <table className="in-brief">
               <thead>
@@ -92,7 +95,7 @@ export function FileTable({ page: { scene, peers, lesson }, room, act }: FileTab
                 {brief.map((file) => (
                   <tr key={`${file.key} ${file.name}`}>
                     <th title={file.name}>{file.name}</th>
-                    <td>{file.key}</td>
+                    <td className="file-key">{file.key}</td>
                     <td>
                       <Words words={describeHolders(file, nameOf)} />
                     </td>
@@ -101,9 +104,6 @@ export function FileTable({ page: { scene, peers, lesson }, room, act }: FileTab
               </tbody>
             </table>
           )}
-          <p className="hint">
-            <Words words={summarizeFiles(files)} />
-          </p>
         </section>
       )}
       {button}
