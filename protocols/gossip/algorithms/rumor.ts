@@ -20,7 +20,7 @@
  *   it the same rumor in one cycle were both useful.
  * - A peer that is infected in one cycle spreads the rumor from the next cycle on.
  */
-import { type Address } from '../../../sim/protocol.ts';
+import type { Address } from '../../../sim/protocol.ts';
 import { find } from '../by-origin.ts';
 import type { Feedback, GossipMessage } from '../messages.ts';
 import { type AgedMetadata, isNewer, isSame, type Metadata } from '../metadata.ts';
