@@ -324,7 +324,7 @@ export const MESSAGES: MessageTable<Message> = {
     text: ({ files, copies }, _nameOf, judged?: JudgeState) =>
       `store ${nameFiles(files, judged)}, ${counted(copies, 'copy', 'copies')}`,
   },
-  stored: { purpose: 'files', bytes: HEADER + NUMBER, text: ({ holders }) => `stored by ${holders}` },
+  stored: { purpose: 'files', bytes: HEADER + NUMBER, text: ({ holders }) => `stored on ${counted(holders, 'peer')}` },
   fetch: { purpose: 'files', bytes: HEADER + FILE, text: ({ name }) => `fetch ${name}` },
   file: {
     purpose: 'files',
