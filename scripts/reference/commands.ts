@@ -29,6 +29,9 @@ export function formatCommandsPage(): string {
     GENERATED,
     INTRODUCTION,
     formatTable(['command', 'what it does'], summaries),
+    '## The options of a run',
+    '`replay` also takes those of the dashboard. `hunt` and `study` use all cores, unless `--workers` gives a number of threads.',
+    formatTable(['option', 'meaning'], listRunOptions()),
     '## Exit codes',
     'These are the exit codes of a run. The `--help` of another command says where it gives a code another meaning.',
     formatTable(['code', 'meaning'], listExitCodes()),
@@ -46,6 +49,13 @@ export function formatHelpExamples(): string {
 function listCommands(): readonly Command[] {
   const program = createProgram(createCapturingShell([], []), () => {});
   return program.commands.flatMap((command) => [command, ...command.commands]);
+}
+
+function listRunOptions(): readonly (readonly string[])[] {
+  const [run] = listCommands();
+  return run.options
+    .filter(({ hidden }) => !hidden)
+    .map(({ flags, description }) => [code(flags), formatText(description)]);
 }
 
 /** Without the name of the program: `study merge`. */
