@@ -1,6 +1,9 @@
 /** The list of all processes. Frames share it, and its entries, until a status changes. */
 import { memoize } from '../../sim/base/collections.ts';
+import type { ProcessRecord } from '../../sim/engine/processes/process-record.ts';
 import type { Address, ProcessStatus, ProcessView, Simulation } from '../../sim/index.ts';
+import type { EventMarker } from '../playback/event-markers.ts';
+import { isChurn } from '../steps/describe.ts';
 
 /** What every picture shows of a process. */
 export interface Peer {
@@ -42,4 +45,22 @@ export function listPeers(simulation: Simulation): { peers: readonly Peer[]; liv
 
 export function describePeer({ address, name, role, status }: ProcessView): Peer {
   return { address, name, role, status };
+}
+
+/** What `restart: all` would start once all hosts are up, without the processes that are away because of churn. */
+export function listRestartable(
+  peers: readonly Peer[],
+  { world, plan, events }: Simulation,
+  markers: readonly EventMarker[],
+): readonly Peer[] {
+  const returns = plan.system.membership.returns === true;
+  const removedAtUs = new Map<string | undefined, number>();
+  for (const marker of markers.filter(({ event }) => event <= events))
+    if (marker.kind === 'fault' && isChurn(marker) && ['crash', 'leave'].includes(marker.detail?.kind ?? ''))
+      removedAtUs.set(marker.detail?.target, marker.timeUs);
+  return peers.filter(({ address, name, status }) => {
+    if (address >= world.size || !(status === 'down' || (status === 'gone' && returns))) return false;
+    const { incarnation, startedAtUs, isRetired } = world.process(address) as ProcessRecord;
+    return incarnation > 0 && !isRetired && (removedAtUs.get(name) ?? -1) < startedAtUs;
+  });
 }

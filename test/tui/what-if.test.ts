@@ -245,3 +245,23 @@ it('offers the menu although the marked node has not joined yet', () => {
   press(...at('1s'), 'x', 'j', 'N', 'v', 'home', 'x');
   expect(screen()).toContain('let a new node join');
 });
+
+describe('R leaves out', () => {
+  const recoveries = (text: string, time: string) => {
+    const { press, screen } = openScenario(`seed: 1\nnodes: 12\nduration: 120s\n${text}\n`);
+    press(...at(time), 'x');
+    return screen().match(/(?<=│ )[RH] {2}\S+( \S+)*/g) ?? [];
+  };
+  const RATES = 'churn: { joins: 12/min, leaves: 6/min, crashes: 6/min, until: 90s }';
+
+  it('a peer that `restart: all` would not start', () => {
+    const faults = 'faults: [ { at: 1s, leave: n1 }, { at: 1s, crash: n2 } ]';
+    expect(recoveries(`system: chord\n${faults}`, '20s')).toEqual(['R  restart n2']);
+  });
+
+  it.each(['chord', 'gossip'])('the victims of churn in %s', (system) => {
+    expect(recoveries(`system: ${system}\n${RATES}`, '100s')).toEqual([]);
+    const faults = 'faults: { at: 1ms, crash: n2 }';
+    expect(recoveries(`system: ${system}\n${RATES}\n${faults}`, '100s')).toEqual(['R  restart n2']);
+  });
+});
