@@ -60,3 +60,24 @@ it.each([29, 42])('many files with long and wide names stay within %i columns, a
       .join(''),
   ).toMatch(/^500 files, 24 damaged/);
 });
+
+it.each([
+  [SMALL, []],
+  [MIDDLE, []],
+  [MIDDLE, ['i']],
+])('the projector mode has the table of files, also with a selection, and F hides it: %j %j', (size, keys) => {
+  const { press, screen, select } = openScenario('chord-stale-replica', { size });
+  const title = () => /Files|Finger tables|Node/.exec(screen())?.[0];
+  press(...keys, 'L', ...at('10.1s'));
+  select('32');
+  press('F');
+  expect(title()).toBeUndefined();
+  press('F');
+  expect(screen()).toMatch(/Files.*32 owner +■v1 stale, paused/s);
+});
+
+it('F says that a narrow screen has no room for the table', () => {
+  const { press, screen } = openScenario('chord-stale-replica', { size: { columns: 77, rows: 24 } });
+  press(...at('10.1s'), 'F');
+  expect(screen()).toContain('The table of files needs 78 columns.');
+});
