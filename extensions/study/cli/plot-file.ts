@@ -10,7 +10,7 @@ import { buildPanels, type Panel } from '../panels.ts';
 import type { Results } from '../results.ts';
 import { buildTradeOffs, isTradeOff } from '../trade-offs.ts';
 import { CHARACTER, LEGEND_LINE, type PlotStyle, renderFigure, type Series, seriesName } from './figure.ts';
-import { renderTradeOff } from './trade-off-figure.ts';
+import { hasPoints, renderTradeOff } from './trade-off-figure.ts';
 
 /** The colours of Okabe and Ito, which almost everybody can tell apart. */
 const COLOURS = ['#0072b2', '#d55e00', '#009e73', '#cc79a7', '#e69f00', '#56b4e9'];
@@ -30,9 +30,8 @@ export function listPossiblePlots(results: Results): readonly Panel[] {
 
 /** The plots of a study. A measure without any value has none, and a warning says why. */
 export function listPlots(results: Results): readonly Panel[] {
-  const hasValue = ({ rows }: Panel) => rows.some(({ estimate }) => estimate);
-  return listPossiblePlots(results).filter(
-    (plot) => hasValue(plot) && (!isTradeOff(plot) || hasValue(plot.horizontal)),
+  return listPossiblePlots(results).filter((plot) =>
+    isTradeOff(plot) ? hasPoints(plot) : plot.rows.some(({ estimate }) => estimate),
   );
 }
 

@@ -40,7 +40,7 @@ export function valueRange(points: readonly Heights[], isLogarithmic: boolean, i
     .sort((a, b) => a - b);
   if (numbers.every((number) => number === 0)) return { type: 'linear', domain: [0, 1] };
   const [min, max] = [numbers[0], numbers[numbers.length - 1]];
-  if (isLogarithmic && max > 0) {
+  if (isLogarithmic && points.some(({ value, published }) => value > 0 || published > 0)) {
     const minPositive = numbers.find((number) => number > 0) ?? max;
     // On an axis with a single value, Plot draws each interval over the whole height.
     return { type: 'log', domain: [min > 0 && min < max ? min : minPositive / 2, max] };

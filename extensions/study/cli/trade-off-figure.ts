@@ -90,6 +90,14 @@ export function renderTradeOff(tradeOff: TradeOff, style: PlotStyle, links: read
   });
 }
 
+/** Whether any cell has a place on both axes. A logarithmic axis has none for 0. */
+export function hasPoints(tradeOff: TradeOff): boolean {
+  const [x, y] = [chooseAxis(tradeOff.horizontal), chooseAxis(tradeOff.vertical)];
+  const isOn = (heights: Heights, axis: VerticalAxis) =>
+    heights.value === Infinity || !Number.isNaN(clampToAxis(heights, axis).value);
+  return listPoints(tradeOff, []).some((point) => isOn(point, y) && isOn(point.across, x));
+}
+
 const hasNumericLevels = ({ rows, x }: Panel) => rows.every(({ levels }) => levels[x].number !== null);
 
 /** The cells that have a value of both measures. */

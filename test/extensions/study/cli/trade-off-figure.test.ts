@@ -2,6 +2,7 @@
 import { parseHTML } from 'linkedom';
 import { describe, expect, test } from 'vitest';
 import { listPlots, plotFile, plotName } from '../../../../extensions/study/cli/plot-file.ts';
+import { valueRange } from '../../../../extensions/study/cli/range.ts';
 import { reportHtml } from '../../../../extensions/study/cli/report.ts';
 import { isTradeOff } from '../../../../extensions/study/trade-offs.ts';
 import { type NumbersOf, resultsOf } from '../study-results.ts';
@@ -135,4 +136,20 @@ test('the page pairs only measures that differ between the cells', () => {
   const results = resultsOf(`${SWEEP}\nmeasure: [time-outs, path length, maintenance rate]`, numbers);
   const html = reportHtml({ results, links: ['a', 'b', 'c'], code: '', style: '' });
   expect(html.match(/plot-[\w-]+-against-[\w-]+/g)).toEqual(['plot-time-outs-against-path-length']);
+});
+
+test.each([
+  ['0 on a logarithmic axis', 0],
+  ['no value', null],
+])('a plot is left out if each cell has %s for one of its measures', (_, missing) => {
+  const apart: NumbersOf = (set) => ({
+    values: { 'time-outs': nodesIn(set) === 8 ? 5 : missing, 'path length': nodesIn(set) === 8 ? missing : 5 },
+  });
+  const text = `${TWO}\nplot: { scale: { x: log, y: log } }`;
+  expect(listPlots(resultsOf(text, apart)).map(({ name }) => name)).toEqual(['time-outs', 'path length']);
+});
+
+test('a logarithmic axis becomes linear if only intervals lie above 0, so that the points are drawn', () => {
+  const zero = { value: 0, low: 0, high: 4.7, published: Number.NaN };
+  expect(valueRange([zero, zero], true, true)).toEqual({ type: 'linear', domain: [0, 4.7] });
 });
