@@ -22,7 +22,8 @@ export class Texts {
   readonly system: System;
   readonly world: World;
   private readonly run: Pick<Simulation, 'judged'> | undefined;
-  private readonly cache = new WeakMap<LogEntry, string>();
+  /** A text may depend on the judge's state, as the version of a file does. */
+  private cache = { judged: undefined as unknown, texts: new WeakMap<LogEntry, string>() };
   /** Each frame asks for the selected node's state and the one before. A server's may be huge. */
   private lastStates: readonly { readonly state: unknown; readonly judged: unknown; readonly readable: unknown }[] = [];
 
@@ -77,10 +78,12 @@ export class Texts {
 
   /** What happened, without its time and place. */
   entry(entry: LogEntry): string {
-    let text = this.cache.get(entry);
+    const { judged } = this;
+    if (judged !== this.cache.judged) this.cache = { judged, texts: new WeakMap() };
+    let text = this.cache.texts.get(entry);
     if (text === undefined) {
       text = this.entryText(entry);
-      this.cache.set(entry, text);
+      this.cache.texts.set(entry, text);
     }
     return text;
   }
