@@ -97,11 +97,11 @@ export function translateRichText(words: RichText): RichText {
 
 /** Colours the first occurrence of the part as whole words. */
 function applyColour(words: RichText, part: Exclude<RichText[number], string>): RichText {
-  const [text] = part;
+  const text = part[0].trim();
   const alone = new RegExp(`(?<![\\p{L}\\d-])${RegExp.escape(text)}(?![\\p{L}\\d-])`, 'u');
   const index = text === '' ? -1 : words.findIndex((each) => typeof each === 'string' && alone.test(each));
   const plain = words[index];
   if (typeof plain !== 'string') return words;
   const at = plain.search(alone);
-  return words.toSpliced(index, 1, plain.slice(0, at), part, plain.slice(at + text.length));
+  return words.toSpliced(index, 1, plain.slice(0, at), [text, part[1]], plain.slice(at + text.length));
 }

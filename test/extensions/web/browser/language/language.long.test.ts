@@ -63,6 +63,16 @@ describe('the translation files', () => {
     const headline = translateRichText([['Fault: ', 'wrong'], 'crash max']);
     expect(headline).toContainEqual([expect.stringMatching(/^(Fallo|Falha):/), 'wrong']);
     expect(JSON.stringify(headline)).not.toMatch(/Fault|crash/);
+    // A name that is a number is no count.
+    for (const several of [
+      [['Fault: ', 'wrong'], '32 crashed'],
+      [['Faults: ', 'wrong'], '32 crashed; 38 crashed'],
+      [['Faults: ', 'wrong'], '32 crashed; 38 crashed; 42 crashed'],
+      [['4 faults; latest: ', 'wrong'], '42 crashed'],
+    ]) {
+      expect(JSON.stringify(translateRichText(several))).toMatch(/"wrong"/);
+      expect(JSON.stringify(translateRichText(several))).not.toMatch(/fault|crash|caídos/i);
+    }
   });
 });
 
