@@ -204,7 +204,8 @@ function sweep(args: readonly string[], warmUp: readonly string[]): Pick<Row, 'm
 
 /** About 3 million events, with different random numbers on each side. */
 function createModelRow(model: string, nodes: number, seconds: number): Row {
-  const size = toOverrides([`nodes=${nodes}`, `duration=${seconds}s`]);
+  // The other sides do not look for mutations either.
+  const size = toOverrides([`nodes=${nodes}`, `duration=${seconds}s`, 'strict=false']);
   return {
     name: `${model}-${nodes / 1000}k`,
     description: `models/${model}.yaml, ${nodes.toLocaleString('en')} nodes for ${seconds} s`,
