@@ -1,5 +1,6 @@
 // The loader of a user's own systems.
 
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -8,6 +9,7 @@ import { simProcess } from '../../support/cli/as-process.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../support/cli/outside.ts';
 import { writeProgram } from '../../support/cli/write-program.ts';
+import { root as repository } from '../../support/repository.ts';
 import { ERROR } from './forms.ts';
 import { testForms, writeForms } from './test-forms.ts';
 
@@ -41,4 +43,12 @@ test.each([
     code: 2,
     err: expect.stringMatching(message),
   });
+});
+
+test("run from its sources, Peerscope can still load its dashboard after a user's module", () => {
+  const program = `
+    (await import('./loader/typescript/hooks.ts')).runTypeScript();
+    console.log(typeof (await import('./tui/index.ts')).dashboard);`;
+  const options = ['--import', './scripts/typescript.mjs', '--input-type=module', '--eval', program];
+  expect(execFileSync(process.execPath, options, { cwd: repository, encoding: 'utf8' })).toBe('function\n');
 });
