@@ -113,7 +113,9 @@ export function listExtremeEffects(
   };
   const varied = indices(Math.min(counter.ranges.length, MAX_VARIED_DRAWS)).filter(isVaried);
   if (varied.length === 0) return [];
-  return [-1, ...varied].flatMap((opposite) =>
+  // A single draw has no others, and of two, either one is opposite to the other.
+  const opposites = varied.length > 2 ? varied : varied.slice(1);
+  return [-1, ...opposites].flatMap((opposite) =>
     [true, false].map(
       (isHigh) => runWith(varied.map((draw) => [draw, isHigh !== (draw === opposite) ? 1 : 0])).effects,
     ),
