@@ -118,7 +118,7 @@ describe.skipIf(executablePath === undefined)('the language', () => {
     await page.getByText('Voltar à execução sem a sua alteração').waitFor();
     expect(await languageOf(page)).toBe('pt');
     expect(await fingerprintOf(page)).toEqual(fingerprint);
-    expect(await page.locator('.answers .wrong em').first().textContent()).toMatch(/^errada: O par retornado/);
+    expect(await page.locator('.answers .wrong em').first().textContent()).toMatch(/^O par retornado/);
     await page.reload();
     await page.getByRole('tab', { name: 'Requisições' }).waitFor();
     expect(problems).toEqual([]);
