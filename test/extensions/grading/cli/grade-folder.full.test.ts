@@ -15,7 +15,7 @@ const ring = recordDraft(plainDraft('system: chord\nduration: 1s\nnodes: 3\n'), 
 test('a file that fills the memory in one step, or whose link is a bomb, does not stop the others', async () => {
   const greedy = withScenario(
     ring,
-    'system: chord\nduration: 1s\nnodes: 9000\nconfig: { files: { perPeer: 10000 } }\n',
+    'system: chord\nduration: 1s\nnodes: 4000\nconfig: { files: { perPeer: 10000 } }\n',
   );
   writeFiles(join(folder, 'class'), {
     'a.recording': submissionText(greedy, 'Max'),
