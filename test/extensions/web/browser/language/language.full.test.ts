@@ -179,7 +179,10 @@ describe.skipIf(executablePath === undefined)('the language', () => {
         }
       }
       await goTo(page, stops?.length ?? 0);
-      if (!isRight) await page.locator('.steps .link').click();
+      if (isRight) break;
+      await page.locator('.steps .link').click();
+      await look();
+      await page.locator('dialog .choices .main').click();
     }
     for (const [index, peer] of ['3', '11', '20', '45'].entries()) {
       await page.locator('.values').getByText(peer, { exact: true }).click();
