@@ -79,8 +79,8 @@ describe.skipIf(executablePath === undefined)('on a projector', () => {
     expect(await page.getByLabel('Stopped processes').count()).toBe(0);
   });
 
-  test('a stopped peer can be restarted without a selection', async () => {
-    const page = await project('chord-ring', '2:59.0');
+  test('a crashed peer can be restarted without a selection', async () => {
+    const page = await project('start/chord', '0:40');
     await page.getByRole('button', { name: /^restart / }).click();
     await page.getByRole('button', { name: 'Compare with the original run' }).waitFor();
     expect(await page.getByRole('button', { name: /^restart / }).count()).toBe(0);
