@@ -1,8 +1,8 @@
 /** The ready-made property that replicas agree. Its violation names a node and an item. */
 import { formatFlowWithin } from '../base/flow-style.ts';
 import { liveProcesses } from './helpers.ts';
+import type { Property } from './property.ts';
 import type { ProtocolTypes } from './protocol-types.ts';
-import type { Property } from './system.ts';
 import type { Violation } from './violation.ts';
 import type { ProcessView } from './world.ts';
 

@@ -8,8 +8,8 @@ import {
 } from '../contract/contract-violation.ts';
 import { ProgramError } from '../contract/hosting.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
+import { SetupError } from '../contract/setup-error.ts';
 import { systemFrames } from '../contract/stack-frames.ts';
-import { SetupError } from '../contract/system.ts';
 import type { Engine } from './engine.ts';
 
 /** @throws the error itself, if the system is not its cause. */

@@ -5,7 +5,7 @@
 
 import { formatDuration } from '../base/time.ts';
 import { ProgramError } from '../contract/hosting.ts';
-import { SetupError } from '../contract/system.ts';
+import { SetupError } from '../contract/setup-error.ts';
 import { listBranches, toOtherBranch } from '../recording/lecture.ts';
 import { submittedBranch } from '../recording/lesson/submission.ts';
 import { listFailedExpectations } from '../recording/lost-effect.ts';

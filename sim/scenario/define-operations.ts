@@ -5,8 +5,9 @@
  */
 import type { z } from 'zod';
 import { mapValues } from '../base/collections.ts';
+import type { OperationDraw, OperationSpec } from '../contract/operation-spec.ts';
 import type { ProtocolTypes } from '../contract/protocol-types.ts';
-import { type OperationDraw, type OperationSpec, SetupError } from '../contract/system.ts';
+import { SetupError } from '../contract/setup-error.ts';
 import { settings } from './language/units.ts';
 
 type Draw = OperationDraw<ProtocolTypes, unknown>;

@@ -1,8 +1,9 @@
 /** A module as a role of a system. This file needs nothing from Node: an HTML file has it too. */
 import { allProcesses } from '../../../sim/contract/helpers.ts';
 import { plainText } from '../../../sim/contract/messages.ts';
+import type { Property } from '../../../sim/contract/property.ts';
 import type { Kinded, ProtocolTypes } from '../../../sim/contract/protocol-types.ts';
-import type { Property, Role } from '../../../sim/contract/system.ts';
+import type { Role } from '../../../sim/contract/system.ts';
 import type { Program } from '../program.ts';
 import type { HostTypes } from './host.ts';
 import { type ModuleState, moduleMachine } from './machine.ts';

@@ -3,7 +3,7 @@
  * of a partition: their draws are disjoint, and `rest` is what the others leave.
  */
 import type { ProtocolTypes } from '../../contract/protocol-types.ts';
-import { SetupError } from '../../contract/system.ts';
+import { SetupError } from '../../contract/setup-error.ts';
 import type { AnyTerm, Selector } from '../../scenario/selector.ts';
 import { EnginePart } from '../part.ts';
 import { drawDisjoint } from '../processes/draws.ts';

@@ -1,6 +1,6 @@
 /** Which processes are present at time 0, and when the others arrive. */
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
-import { SetupError } from '../../contract/system.ts';
+import { SetupError } from '../../contract/setup-error.ts';
 import { meanUs, residualUs } from '../../random/equilibrium.ts';
 import type { ChurnPlan, SessionsPlan, TracedProcess } from '../../scenario/plan.ts';
 import type { Engine } from '../engine.ts';

@@ -2,7 +2,8 @@
  * A dry run of operations, joins and scalings, which validates their arguments before the run.
  * Otherwise the system would reject a wrong name only when the action is due.
  */
-import { type ProcessSpec, SetupError } from '../../contract/system.ts';
+import type { ProcessSpec } from '../../contract/membership.ts';
+import { SetupError } from '../../contract/setup-error.ts';
 import type { ProcessStatus, ProcessView, World } from '../../contract/world.ts';
 import { Streams } from '../../random/streams.ts';
 import { didYouMean } from '../errors/problem.ts';

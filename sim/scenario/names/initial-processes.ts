@@ -2,7 +2,7 @@
  * The initial processes of a plan. The loader creates them first, to check the names in a scenario.
  * A million take seconds to create, so they are cached for the run.
  */
-import type { ProcessSpec } from '../../contract/system.ts';
+import type { ProcessSpec } from '../../contract/membership.ts';
 import type { Stream, StreamState } from '../../random/stream.ts';
 import { Streams } from '../../random/streams.ts';
 import type { Plan } from '../plan.ts';

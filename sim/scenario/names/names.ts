@@ -2,7 +2,7 @@
  * The names that a scenario can use for processes: those of the start, and those of processes that
  * may join later.
  */
-import type { ProcessSpec } from '../../contract/system.ts';
+import type { ProcessSpec } from '../../contract/membership.ts';
 import { nearest, nearestName, withoutNumbers } from '../errors/nearest.ts';
 import type { Action, Plan, SelectorTerm } from '../plan.ts';
 import { selectorHint } from '../selector.ts';

@@ -1,4 +1,4 @@
-import type { Participant } from '../../contract/system.ts';
+import type { Participant } from '../../contract/membership.ts';
 import { MAX_NODES } from '../language/bounds.ts';
 import type { ParticipantsSettings } from '../language/participants.ts';
 import { isName, NAME_EXPECTED } from '../language/units.ts';

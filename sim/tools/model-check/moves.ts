@@ -1,7 +1,7 @@
 /** The possible moves in a state of the model, and the states that they lead to. */
 import { sumOf } from '../../base/collections.ts';
 import type { Address } from '../../contract/protocol-types.ts';
-import { SetupError } from '../../contract/system.ts';
+import { SetupError } from '../../contract/setup-error.ts';
 import { FAULTS } from '../../faults/kinds.ts';
 import type { Action, SourceLocation } from '../../scenario/plan.ts';
 import { enumerateChoices, type ScriptedRandom } from './choices.ts';
