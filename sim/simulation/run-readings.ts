@@ -28,7 +28,7 @@ import type { CountingSummary } from '../observers/metrics/counting-summary.ts';
 import { readCounts, readGauges } from '../observers/metrics/gauges.ts';
 import type { Series } from '../observers/metrics/series.ts';
 import type { WindowReading } from '../observers/metrics/windows.ts';
-import type { PropertyMonitor } from '../observers/properties/monitors.ts';
+import type { PropertyMonitor } from '../observers/properties/property-monitor.ts';
 import type { PendingJoin } from '../observers/recovery/joins.ts';
 import type { ReactionHistory } from '../observers/recovery/reactions.ts';
 import type { RecoveryRecord } from '../observers/recovery/recoveries.ts';
