@@ -2,7 +2,7 @@
 
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { Kinded } from '../../sim/contract/protocol-types.ts';
-import type { FaultTally } from '../../sim/engine/environment/actions.ts';
+import type { FaultTally } from '../../sim/engine/environment/fault-tally.ts';
 import { formatDuration, type Simulation } from '../../sim/index.ts';
 import { describeHit } from '../../sim/report/faults.ts';
 import type { Fact, FactOf, StepReader } from '../../sim/steps/recorder.ts';

@@ -8,9 +8,9 @@ import type { Address, Kinded, OperationId, ProtocolTypes } from '../contract/pr
 import type { Violation } from '../contract/violation.ts';
 import type { InFlight, OperationRecord, ProcessStatus, World } from '../contract/world.ts';
 import type { Engine } from '../engine/engine.ts';
-import type { FaultTally } from '../engine/environment/actions.ts';
 import type { ChurnTally } from '../engine/environment/churn.ts';
 import type { Clients } from '../engine/environment/clients.ts';
+import type { FaultTally } from '../engine/environment/fault-tally.ts';
 import type { UnservedCount, UnservedRequest } from '../engine/environment/unserved.ts';
 import { ACTION } from '../engine/event-kind.ts';
 import type { EndedOperations, History } from '../engine/judge/history.ts';

@@ -3,7 +3,7 @@
  * meant. An entry that was only needless, such as the restart of a running process, does no harm.
  */
 import { findCounted, findMetric } from '../../contract/metric-table.ts';
-import type { FaultTally } from '../../engine/environment/actions.ts';
+import type { FaultTally } from '../../engine/environment/fault-tally.ts';
 import type { FaultRate, Plan, TimedAction } from '../../scenario/plan.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { OperationsReport } from '../metrics/operations.ts';
