@@ -1,4 +1,4 @@
-/** The schemas for the lesson parts of a recording. `sim/recording/read.ts` has the rest. */
+/** The schemas for the lesson parts of a recording. `sim/recording/schema.ts` has the rest. */
 import { z } from 'zod';
 import { didYouMean } from '../../scenario/errors/problem.ts';
 import { type Choices, HIDDEN_PARTS, LETTERS } from '../recording.ts';

@@ -14,7 +14,7 @@ import {
 import { NO_PROGRESS, type StudentProgress, zProgress } from './progress.ts';
 import { isGraded } from './question.ts';
 
-/** Without the branch, which `sim/recording/read.ts` adds. */
+/** Without the branch, which `sim/recording/schema.ts` adds. */
 export const zSubmission = z.strictObject({
   name: z.string().min(1).max(MAX_NAME_LENGTH),
   notes: z.string().max(MAX_NOTES_LENGTH).default(''),
