@@ -5,9 +5,8 @@
 
 import type { System } from '../contract/system.ts';
 import type { RecordingOrigin } from '../recording/recording.ts';
-import { parseRawScenario } from '../scenario/load.ts';
-import { pathOf } from '../scenario/play.ts';
-import { mapOverrides, type StoredRuns } from './overrides.ts';
+import { asRawMap } from '../scenario/syntax/raw.ts';
+import { addSetting, mapOverrides, readScenario, type StoredRuns } from './overrides.ts';
 import { isEarlier } from './releases.ts';
 
 export const FIRST_WITH_RANDOM_PHASE = '0.21.0';
@@ -31,18 +30,9 @@ export function isFormerPhase(override: string, { engine, scenario }: RecordingO
 }
 
 function addPhase(text: string, overrides: readonly string[]): readonly string[] {
-  if (setsPhase(text, overrides)) return overrides;
-  // These overrides would remove the setting again.
-  const last = overrides.findLastIndex((each) => ['config', 'config.phase'].includes(pathOf(each)));
-  return overrides.toSpliced(last + 1, 0, TOGETHER);
+  return setsPhase(text, overrides) ? overrides : addSetting(overrides, TOGETHER);
 }
 
 function setsPhase(text: string, overrides: readonly string[]): boolean {
-  return readScenario(text, overrides).config?.phase != null;
-}
-
-/** Empty if the text or an override is invalid; the loader then says why. */
-function readScenario(text: string, overrides: readonly string[]): { system?: unknown; config?: { phase?: unknown } } {
-  const raw = parseRawScenario(text, { file: '', overrides });
-  return Object(raw.ok && raw.scenario);
+  return asRawMap(readScenario(text, overrides).config).phase != null;
 }

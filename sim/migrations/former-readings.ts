@@ -8,9 +8,8 @@ import type { FileOptions } from '../files/options.ts';
 import { DataFileError, Notes, type Refusal } from '../files/reading.ts';
 import { parseSessions } from '../files/sessions.ts';
 import { parseTable } from '../files/table.ts';
-import { parseRawScenario } from '../scenario/load.ts';
 import { asRawMap, isRawMap, type RawMap } from '../scenario/syntax/raw.ts';
-import { mapOverrides, type StoredRuns } from './overrides.ts';
+import { mapOverrides, readScenario, type StoredRuns } from './overrides.ts';
 import { isEarlier } from './releases.ts';
 
 export const FIRST_WITHOUT_GUESSES = '0.21.0';
@@ -27,8 +26,7 @@ const readSessions: Reader = (text, options) => parseSessions(text, 0, options a
 /** The overrides with which the scenario's data files give what they gave in an earlier release. */
 export function addFormerReadings(scenario: string, overrides: readonly string[]): readonly string[] {
   if (![scenario, ...overrides].some((text) => /\bdata"?[:=]/.test(text))) return overrides;
-  const raw = parseRawScenario(scenario, { file: '', overrides });
-  const root = asRawMap(raw.ok ? raw.scenario : null);
+  const root = readScenario(scenario, overrides);
   const data = asRawMap(root.data);
   const rewritten: Record<string, string> = {};
   const added = listFiles(root).flatMap(({ path, written, read }) => {

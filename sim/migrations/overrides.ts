@@ -4,6 +4,9 @@
  */
 import { fillIn, type TypedAnswer } from '../recording/lesson/typed-answer.ts';
 import type { RecordedBranch, RecordedEntry, Recording, RecordingOrigin } from '../recording/recording.ts';
+import { parseRawScenario } from '../scenario/load.ts';
+import { pathOf } from '../scenario/play.ts';
+import { asRawMap, type RawMap } from '../scenario/syntax/raw.ts';
 
 /** A recording, or the origin alone, as a link has it. */
 export type StoredRuns = RecordingOrigin & Partial<Pick<Recording, 'lesson' | 'lecture' | 'moments'>>;
@@ -31,6 +34,18 @@ export function mapOverrides<T extends StoredRuns>(stored: T, change: Change): T
       lecture: { ...lecture, earlier: lecture.earlier.map(renewBranch), later: lecture.later.map(renewBranch) },
     }),
   };
+}
+
+/** Empty if the text or an override is invalid; the loader then says why. */
+export function readScenario(text: string, overrides: readonly string[]): RawMap {
+  const raw = parseRawScenario(text, { file: '', overrides });
+  return asRawMap(raw.ok ? raw.scenario : null);
+}
+
+/** Adds an override of a key in `config`, behind the overrides that would remove it again. */
+export function addSetting(overrides: readonly string[], setting: string): readonly string[] {
+  const last = overrides.findLastIndex((each) => ['config', pathOf(setting)].includes(pathOf(each)));
+  return overrides.toSpliced(last + 1, 0, setting);
 }
 
 /** The scenario of a typed question is valid YAML only with numbers in its placeholders. */

@@ -12,6 +12,7 @@ import { parseYaml } from '../scenario/syntax/document.ts';
 import { isRawMap } from '../scenario/syntax/raw.ts';
 import { FIRST_WITH_RANDOM_PHASE, isFormerPhase, withFormerPhase } from './former-phase.ts';
 import { FIRST_WITHOUT_GUESSES, withFormerReadings } from './former-readings.ts';
+import { addSetting, readScenario } from './overrides.ts';
 import { isEarlier } from './releases.ts';
 import { migrateSettingPath } from './scenario.ts';
 
@@ -56,7 +57,7 @@ export function isFromMigration(override: string, recording: Recording): boolean
 
 /** `participants` has replaced `nodes` and `config.files`. */
 function withParticipants(recording: Recording): Recording {
-  const { config, nodes } = Object(parseYaml(recording.scenario.text).toJS());
+  const { config, nodes } = Object(readScenario(recording.scenario.text, []));
   const files = isRawMap(config?.files) ? Object.entries(config.files) : [];
   if (files.length === 0 || files.length !== nodes) return recording;
   const participants = JSON.stringify(Object.fromEntries(files.map(([name, own]) => [name, { files: own }])));
@@ -89,15 +90,13 @@ function withDefaults(recording: Recording, defaults: readonly string[]): Record
 
 /** Gossip used to list only the peers that run at the start, so all joins were refused. */
 function withoutRoomForJoins(recording: Recording): Recording {
-  const { system, config, ...written } = Object(parseYaml(recording.scenario.text).toJS());
+  const { scenario, overrides } = recording;
+  const { system, config, nodes, ...written } = Object(readScenario(scenario.text, overrides));
   const entries = [written.script, written.faults, written.churn, written.hunt?.faults].flat().filter(isRawMap);
   const grows = entries.some((entry) => 'join' in entry || 'joins' in entry || 'scale' in entry);
-  const isListed =
-    config?.listed !== undefined || recording.overrides.some((each) => each.startsWith('config.listed='));
-  if (system !== 'gossip' || !grows || isListed) return recording;
+  if (String(system).toLowerCase() !== 'gossip' || !grows || config?.listed != null) return recording;
   const named = sumOf(Object.values(written.participants ?? {}), (each) => Object(each).count ?? 1);
-  const nodes = recording.overrides.findLast((each) => each.startsWith('nodes='))?.slice(6) || written.nodes;
-  return withDefaults(recording, [`config.listed=${named || (nodes ?? 16)}`]);
+  return { ...recording, overrides: addSetting(overrides, `config.listed=${named || (nodes ?? 16)}`) };
 }
 
 /** These overrides selected the behaviour of a release, and would look like a student's edits. */

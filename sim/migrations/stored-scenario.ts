@@ -2,11 +2,12 @@
 
 import type { Recording, RecordingOrigin } from '../recording/recording.ts';
 import { shortProblemText } from '../scenario/errors/problem.ts';
-import { type LoadOptions, type LoadResult, loadScenario, parseRawScenario } from '../scenario/load.ts';
+import { type LoadOptions, type LoadResult, loadScenario } from '../scenario/load.ts';
 import { withFormerPhase } from './former-phase.ts';
 import { withFormerReadings } from './former-readings.ts';
 import { LENIENT, needsLenience } from './lenient-run.ts';
 import { withRequestIndexes } from './live-log.ts';
+import { readScenario } from './overrides.ts';
 import { isEarlier } from './releases.ts';
 
 type Stored = RecordingOrigin & Pick<Recording, 'earlier' | 'live'>;
@@ -55,8 +56,7 @@ function loadWithoutRefusedFiles<T extends Stored>(stored: T, options: Options):
 
 /** As paths for overrides. Later entries come first, because a removal moves them. */
 function listFileSettings({ scenario, overrides }: Stored): readonly string[] {
-  const raw = parseRawScenario(scenario.text, { file: scenario.file, overrides });
-  const { network, config, churn } = Object(raw.ok && raw.scenario);
+  const { network, config, churn } = Object(readScenario(scenario.text, overrides));
   return [
     ...(network?.matrix ? ['network.matrix'] : []),
     ...(config?.topology?.file ? ['config.topology'] : []),

@@ -27,6 +27,8 @@ test.each([
   ['0.20.0', 'system: gossip\nnodes: 8\nfaults: { at: 1s, join: 4 }', [], ['config.listed=8']],
   ['0.20.0', 'system: gossip\nchurn: [{ joins: 1/s }]', ['nodes=3'], ['config.listed=3', 'nodes=3']],
   ['0.20.0', 'system: gossip\nconfig: { listed: 9 }\nfaults: { at: 1s, join: 4 }', [], []],
+  ['0.20.0', 'system: Gossip\nnodes: 8', ['churn.joins=1/s'], ['config.listed=8', 'churn.joins=1/s']],
+  ['0.20.0', 'system: gossip\nchurn: { joins: 1/s }', ['config={}'], ['config={}', 'config.listed=16']],
   ['0.20.0', NEWS, ['config.commissions=1'], ['config.services=1']],
   ['0.20.0', 'system: shop', ['config.commissions=1'], ['config.commissions=1']],
 ])(
@@ -52,6 +54,12 @@ test.each(['0.20.0', ''])('the entries of release %j get today’s panels and jo
       sheet: { branch: each },
     });
   expect(migrateRecording(whole(branch('answers', 'commission')))).toEqual(whole(branch('requests', 'service')));
+});
+
+test.each(['0.1.0', '0.20.0'])('a recording of %s may use an alias many times, or one without an anchor', (engine) => {
+  const faults = `faults: [&crash { rate: 1/min, crash: any }${', *crash'.repeat(200)}]`;
+  for (const text of [faults, 'faults: *crash'])
+    expect(migrateRecording(recordingOf(engine, `system: chord\n${text}`)).overrides).toEqual([]);
 });
 
 test('a recording of this release stays as it is', () => {
