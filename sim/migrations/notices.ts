@@ -2,19 +2,24 @@
  * What a user is told of a file that stores no run to compare: a scenario, a link or a key script.
  * The release in such a file is only a label, so each function returns one notice, or null.
  */
-import { isRawMap, type RawMap } from '../scenario/syntax/raw.ts';
+import { asRawMap, type RawMap } from '../scenario/syntax/raw.ts';
 import { isEarlier, THIS_RELEASE } from './releases.ts';
+import { hasFormerNewsKey } from './scenario.ts';
 
-/** The last release in which Chord's files could bypass the links. */
-const LAST_WITH_FREE_FILES = '0.20.0';
+/** A former key shows the age of a scenario that names no release. */
+const HAS_FORMER_KEY = 'Written for release 0.20.0 or earlier.';
 
 /** @param written the scenario, with its overrides. */
-export function describeEarlierScenario({ version, system, config }: RawMap): string | null {
+export function describeEarlierScenario(written: RawMap): string | null {
+  const { version, system } = written;
+  const { filesUseLinks, phase } = asRawMap(written.config);
   if (version !== undefined && isEarlier(String(version)))
     return `Written for release ${version}. Today's run may differ. Check it, then remove "version".`;
-  const skipsLinks = system === 'chord' && isRawMap(config) && /^(false|no|off)$/i.test(String(config.filesUseLinks));
-  if (!skipsLinks) return null;
-  return `Written for release ${LAST_WITH_FREE_FILES} or earlier. Files always use the links now, so today's run may differ. Check it, then remove "config.filesUseLinks".`;
+  if (system === 'chord' && /^(false|no|off)$/i.test(String(filesUseLinks)))
+    return `${HAS_FORMER_KEY} Files always use the links now, so today's run may differ. Check it, then remove "config.filesUseLinks".`;
+  if (system === 'news' && phase == null && hasFormerNewsKey(written))
+    return `${HAS_FORMER_KEY} The timers of servers have a random phase now, so today's run may differ. Check it, then rename the keys "commission" and "commissions" to "service" and "services".`;
+  return null;
 }
 
 /** For a link without a recording. The player compares a fingerprint, if the link has one. */

@@ -2,7 +2,9 @@
  * Turns the spellings of earlier releases in a scenario into today's, before the schema sees them.
  * Most scenarios name no release, so these migrations apply to all.
  */
+import { dequal } from 'dequal';
 import type { System } from '../contract/system.ts';
+import type { RawMap } from '../scenario/syntax/raw.ts';
 import {
   listTree,
   type MapTree,
@@ -10,7 +12,9 @@ import {
   rawValueAt,
   scalarTree,
   type Tree,
+  toRawValue,
   treeAt,
+  treeFromRaw,
   withoutTree,
   withTree,
 } from '../scenario/syntax/tree.ts';
@@ -35,6 +39,12 @@ const NEWS_KEYS = new Map([
   ['config', ['commissions', 'services']],
   ['join', ['commission', 'service']],
 ]);
+
+/** @param written a scenario of `news`. */
+export function hasFormerNewsKey(written: RawMap): boolean {
+  const tree = treeFromRaw(written);
+  return !dequal(toRawValue(withServices(tree)), toRawValue(tree));
+}
 
 function withServices(root: Tree): Tree {
   return mapEach(root, (tree, key) => {

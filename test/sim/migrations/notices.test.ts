@@ -15,6 +15,11 @@ test.each([
   [{ version: '0.13.0' }, '0.13.0'],
   [{ system: 'chord', config: { filesUseLinks: true } }, null],
   [{ system: 'chord', config: { filesUseLinks: false } }, '0.20.0'],
+  [{ system: 'news', faults: { join: { commission: 'a' } } }, '0.20.0'],
+  [{ system: 'news', config: { commissions: 2 } }, '0.20.0'],
+  [{ system: 'news', config: { commissions: 2, phase: 'together' } }, null],
+  [{ system: 'news', participants: { commission: {} }, faults: { join: { service: 'commission' } } }, null],
+  [{ system: 'shop', config: { commissions: 2 } }, null],
 ])('the scenario %j gets a notice about %s', (written, release) => {
   expect(namedRelease(describeEarlierScenario(written))).toBe(release);
 });
