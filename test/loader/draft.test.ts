@@ -108,25 +108,21 @@ test('--set refuses a title that is cut', async () => {
   expect((await sim(['a.yaml', '--set', 'title=Peer #1'], { env })).err).toMatch(/--set title: .*"Peer #1"/s);
 });
 
-test.each(['note: Finger #1 of 3', 'ask: #1 or #2?'])(
-  'a rewrite leaves a draft with `%s` as it is, and shows the quoted form',
-  async (line) => {
-    const text = writeDraft(FEW).replace(/\[.*/, `\n- bookmark: A\n  ${line}`);
-    writeFiles(folder, { 'a.recording': text });
-    const { code, err } = await run('replay --rewrite a.recording');
-    expect([code, textOf('a.recording')]).toEqual([2, text]);
-    expect(err).toContain(`${line.replace(': ', ': "')}"`);
-    expect(err).toMatch(/a\.recording:\d+:\d+: not rewritten/);
-  },
-);
-
-test('a rewrite keeps what may be a real comment, and prints its whole line', async () => {
-  writeFiles(folder, { 'a.recording': writeDraft(FEW).replace(/\[.*/, '\n- bookmark: A\n  note: the # of hops') });
-  expect(await run('replay --rewrite a.recording')).toMatchObject({
-    code: 0,
-    err: expect.stringContaining('note: "the # of hops"'),
-  });
-  expect(textOf('a.recording')).toContain('# of hops\n');
+test.each([
+  ['note: Finger #1 of 3', 'note: "Finger #1 of 3"'],
+  ['ask: #1 or #2?', 'ask: "#1 or #2?"'],
+  ['note: the # of hops', 'note: "the # of hops"'],
+  ['note: &c. and more', 'note: "&c. and more"'],
+  ['note: !important is the order', 'note: "!important is the order"'],
+  [String.raw`note: "2 \times 3"`, String.raw`note: '2 \times 3'`],
+])('a draft with `%s` plays, but a rewrite leaves it as it is, and shows `%s`', async (line, quoted) => {
+  const text = writeDraft(FEW).replace(/\[.*/, () => `\n- bookmark: A\n  ${line}`);
+  writeFiles(folder, { 'a.recording': text });
+  expect(await run('replay a.recording')).toMatchObject({ code: 0, err: expect.stringContaining(quoted) });
+  const { code, err } = await run('replay --rewrite a.recording');
+  expect([code, textOf('a.recording')]).toEqual([2, text]);
+  expect(err).toContain(quoted);
+  expect(err).toMatch(/a\.recording:5:\d+: not rewritten/);
 });
 
 test('a draft with aligned comments is rewritten', async () => {

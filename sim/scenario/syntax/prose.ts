@@ -165,12 +165,6 @@ export function findChangedTexts(
 
 const CUT = 'YAML reads the rest of this line as a comment, so the text ends here';
 
-/** Whether this problem is about prose that surely goes on after its `#`, as in `Finger #1`. A real comment has a space there. */
-export function isCutProse({ path, expected, line, column }: Problem, text: string): boolean {
-  if (expected !== CUT || !isProseKey(path) || line === null || column === null) return false;
-  return /^#[^\s#]/.test(text.split('\n')[line - 1].slice(column - 1));
-}
-
 interface Change {
   readonly offset: number;
   readonly what: string;

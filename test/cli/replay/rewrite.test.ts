@@ -131,3 +131,13 @@ describe('a draft', () => {
     expect(moments.map(({ event }, index) => Math.sign(event - second.moments[index].event))).toEqual([0, 1]);
   });
 });
+
+test('an HTML file is not replaced by the recording in it', async () => {
+  const run = JSON.stringify({ recording: recordingText(read('lessons/first')) });
+  const page = `<!doctype html><script type="application/json" id="run">${run}</script>`;
+  writeFiles(folder, { 'first.html': page });
+  expect((await sim(['replay', 'first.html'], { env })).code).toBe(0);
+  const { code, err } = await sim(['replay', 'first.html', '--rewrite'], { env });
+  expect([code, readFileSync(join(folder, 'first.html'), 'utf8')]).toEqual([2, page]);
+  expect(err).toContain('first.html: not rewritten: it is an HTML file');
+});
