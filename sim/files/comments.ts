@@ -81,7 +81,7 @@ function judgeMarkedLines(
     const cells = splitFilled(text);
     const isSetOff = SET_OFF.test(text);
     if (cells.length < 2 || (isSetOff && !/^# \d+$/.test(cells[0]))) return false;
-    if (hasNoComments && !isSetOff) return true;
+    if (hasNoComments) return true;
     plain ??= readPlain();
     const { names, widths } = plain;
     // A name that another row has is no comment.
@@ -90,10 +90,13 @@ function judgeMarkedLines(
       return true;
     }
     if (isSetOff) return false;
-    if (firstPlain >= 0 && !widths.has(cells.length)) return false;
+    const isAmongRows = index > firstPlain || /^#\d+$/.test(cells[0]);
+    // A row may have empty cells, such as the end of an open session.
+    const hasWidthOfRow = widths.has(cells.length) || (isAmongRows && widths.has(split(text).length));
+    if (firstPlain >= 0 && !hasWidthOfRow) return false;
     const hasOtherMark = cells.slice(1).some((cell) => /^#\S/.test(cell));
     // Above the first row, archives name their columns or their source in this way.
-    const isLikeRow = index > firstPlain || cells.some((cell) => isNumber(cell) || names.has(cell));
+    const isLikeRow = isAmongRows || cells.some((cell) => isNumber(cell) || names.has(cell));
     if (hasOtherMark || (separator !== ' ' && isLikeRow)) refuseMark({ line: index + 1, text, cells }, 0);
     return false;
   };

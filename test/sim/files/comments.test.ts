@@ -38,6 +38,9 @@ test.each([
 test.each([
   ['a,b\n#c,d', '2:1', 'a+b', 'a+b / #c+d'],
   ['#1,0,60\nb,0,50', '1:1', 'b+0+50', '#1+0+60 / b+0+50'],
+  ['b,0,50\n#1,0,', '2:1', 'b+0+50', 'b+0+50 / #1+0+'],
+  ['#1,0,\nb,0,50', '1:1', 'b+0+50', '#1+0+ / b+0+50'],
+  ['#1,x\na,b', '1:1', 'a+b', '#1+x / a+b'],
   ['#x,#y\na,b', '1:1', 'a+b', '#x+#y / a+b'],
   ['a,b\n%c,d', '2:1', 'a+b', 'a+b / %c+d'],
   ['a,b\nb,Rack #left', '2:8', 'a+b / b+Rack', 'a+b / b+Rack #left'],
@@ -46,4 +49,8 @@ test.each([
   expect(placeOf(() => parse(text))).toBe(place);
   expect(outcomeOf(() => parse(text))).toContain('`comments: true` or `comments: false`');
   expect([parse(text, true), parse(text, false)]).toEqual([withComments, without]);
+});
+
+test('`comments: false` keeps the name `# 1`, but not a remark', () => {
+  expect(parse('# Lima, 2026\na,b\n# 1,c', false)).toBe('a+b / # 1+c');
 });
