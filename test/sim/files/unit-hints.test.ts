@@ -31,6 +31,10 @@ test.each([
   [titled('Latency(s)'), '1:1'],
   [titled('Latency (US)'), '1:1'],
   [titled('Latency in Seconds'), '1:1'],
+  [titled('# Latency matrix, microseconds'), '1:1'],
+  [titled('# median microseconds'), '1:1'],
+  [titled('# values: seconds'), '1:1'],
+  [titled('# Between our regions - seconds'), '1:1'],
   [titled('# Delays in ms\n# Interval (Seconds)'), '2:1'],
 ])('the doubtful unit of %j is refused at %s, until `unit` decides', (text, place) => {
   expect(placeOf(() => parseDelays(text))).toBe(place);
