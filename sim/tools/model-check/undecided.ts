@@ -1,8 +1,15 @@
 /** Why a search without a violation is no pass. */
+import { findLackInProperty } from '../../report/expectations/evidence.ts';
+import { formatLack } from '../../report/expectations/lack.ts';
+import { isUsersProperty } from '../../report/expectations/missing-fields.ts';
 import { truthInEachState } from '../../report/expectations/requirement.ts';
-import type { Action } from '../../scenario/plan.ts';
+import type { Action, Plan } from '../../scenario/plan.ts';
+import { Simulation } from '../../simulation/simulation.ts';
 import type { Model } from './moves.ts';
 import { checkedProperties, type SearchResult } from './search.ts';
+
+/** Enough for a scenario that is small enough to be searched. */
+const MAX_EVENTS = 100_000;
 
 /** Each reason says what happened, and what the user can do. None for a pass. */
 export function listUndecided(searched: SearchResult, { plan, actions }: Model): readonly string[] {
@@ -25,7 +32,22 @@ export function listUndecided(searched: SearchResult, { plan, actions }: Model):
       ({ property }) => `"${property}" had no result to check. Add an operation, or widen the bounds.`,
     ),
     ...aboutTime.map(({ text }) => `"${text}" needs a clock. Test it with hunt, and remove it here.`),
+    ...listMistakes(plan),
   ];
+}
+
+/** A user's property that cannot fail, as one that reads a misspelt field. One run of the scenario shows that. */
+function listMistakes(plan: Plan): readonly string[] {
+  const checked = new Set(checkedProperties(plan).map(({ property }) => property));
+  const names = [...checked].filter((name) => isUsersProperty(name, plan.system));
+  if (names.length === 0) return [];
+  const run = new Simulation(plan, { gauges: false });
+  run.runUntil(plan.durationUs, MAX_EVENTS);
+  return names.flatMap((name) => {
+    // The search itself counts the results, since another order of events may have some.
+    const lack = findLackInProperty(name, run, []);
+    return lack?.cause === 'mistake' ? `"${name}" was not checked: ${formatLack(lack)}` : [];
+  });
 }
 
 function mayBeNeedless(action: Action): boolean {

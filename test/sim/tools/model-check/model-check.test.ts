@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { modelCheck } from '../../../../lib/index.ts';
-import { defineMachine, defineSystem } from '../../../../lib/protocol.ts';
+import { defineMachine, defineSystem, liveProcesses } from '../../../../lib/protocol.ts';
 import { findFirstFailures } from '../../../support/fuzz.ts';
 import { assertThreeCopies, createCache } from '../../../support/systems/cache.ts';
 
@@ -85,4 +85,13 @@ test.each(['private', 'closure', 'mutated'])('check is undecided if it cannot co
 test('check names a property that throws', async () => {
   const checked = modelCheck(createCache(1, assertThreeCopies), { nodes: 3, expect: [{ kept: 'always' }] });
   await expect(checked).rejects.toThrow('properties.kept.check threw: a copy is gone');
+});
+
+test.each([
+  ['hasCopy', 'passed', undefined],
+  ['hasCpoy', 'undecided', [expect.stringContaining('reads state.hasCpoy, which does not exist')]],
+])('a property that reads the field %s leaves check %s', async (field, result, reasons) => {
+  const hasNoGap = (world) => liveProcesses(world).every(({ state }) => state[field] !== false);
+  const checked = await modelCheck(createCache(0, hasNoGap), { nodes: 3, expect: [{ kept: 'always' }] });
+  expect([checked.result, checked.reasons]).toEqual([result, reasons]);
 });
