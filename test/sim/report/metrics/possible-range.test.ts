@@ -114,6 +114,15 @@ test('a whole run whose updates still spread is decided, with a warning', () => 
   expect(report({ ...scenario, expect: bound, 'cool-down': '30s' }).warnings.join()).not.toContain('cool-down');
 });
 
+test('a time that the spreading updates will still raise does not meet an upper bound', () => {
+  const scenario = { system: 'gossip', nodes: 64, duration: '4s', config: { strategy: 'push', t2: '1s' } };
+  const bounds = [{ t_last: { 'at most': '4s' } }, { t_last: { 'at least': '10ms' } }];
+  const listResults = (time: string) =>
+    report({ ...scenario, expect: bounds, 'cool-down': time }).expectations.map(({ result }) => result);
+  expect(listResults('1m')).toEqual(['failed', 'passed']);
+  expect(listResults('0s')).toEqual(['undecided', 'passed']);
+});
+
 test.each([RING, GOSSIP])('a series of $system marks each point that a longer run changes', (scenario) => {
   const [short, long] = ['0s', '1m'].map(
     (time) => report({ ...scenario, measure: { every: '4s', until: '20s' }, 'cool-down': time }).series,
