@@ -7,7 +7,7 @@ import { formatLack } from '../../report/expectations/lack.ts';
 import { isUsersProperty, listMissingFields } from '../../report/expectations/missing-fields.ts';
 import { traceReads } from '../../report/expectations/reads.ts';
 import type { OperationsReport } from '../../report/metrics/operations.ts';
-import type { Expectation } from '../../scenario/plan.ts';
+import type { Expectation, Plan } from '../../scenario/plan.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { SeedResult } from './counterexamples.ts';
 import { findOpenCause, type OpenCause } from './open-cause.ts';
@@ -48,7 +48,7 @@ function askExpectation(
 ): readonly Question[] {
   const { subject, requirement, text } = expectation;
   if (requirement.kind === 'bounds' || requirement.kind === 'sometimes') return [];
-  const key = `${subject.name}: ${requirement.kind}`;
+  const key = nameExpectation(expectation, simulation.plan);
   const { standing, finding } = assessChecked(subject.name, requirement, simulation);
   const { untested, timeLimit } = simulation.watches.find(({ name }) => name === subject.name) ?? {};
   if (standing !== 'met' && standing !== 'broken') {
@@ -64,6 +64,13 @@ function askExpectation(
   const isDecided = lack === null || (lack.cause === 'no operation' && !needsOperations);
   const open = isDecided ? null : { text: `"${text}": ${formatLack(lack)}`, cause: 'no evidence' as const };
   return [{ key, open }, ...ofTimeLimit, ...askFields(expectation, simulation)];
+}
+
+/** Variations move the deadlines, so the text is no key. A property may have several deadlines. */
+function nameExpectation(expectation: Expectation, { expect }: Plan): string {
+  const describe = ({ subject, requirement }: Expectation) => `${subject.name}: ${requirement.kind}`;
+  const earlier = expect.filter((each) => describe(each) === describe(expectation)).indexOf(expectation);
+  return describe(expectation) + (earlier > 0 ? ` (${earlier + 1})` : '');
 }
 
 /** A run in which the check does not get as far as a misspelt field must not excuse it. Only one that has the field does. */
