@@ -10,6 +10,7 @@
 import { firstIndex, maxOf } from '../base/collections.ts';
 import type { Address } from '../contract/protocol-types.ts';
 import { describeDamage } from '../observers/recovery/damage.ts';
+import { type Firing, isEndedByRestart } from '../observers/recovery/fault-log.ts';
 import type { Reaction } from '../observers/recovery/reactions.ts';
 import type { Recovery } from '../observers/recovery/recoveries.ts';
 import type { Simulation } from '../simulation/simulation.ts';
@@ -80,10 +81,11 @@ export function listIncidents(simulation: Simulation, isChecked = simulation.rec
   );
   const harms = new Map([null, ...timed, ...repeating].map((row) => [row, [] as BadRequest[]]));
   for (const request of listBadRequests(simulation)) harms.get(findRow(request, timed, repeating))?.push(request);
+  const stops = groupStops(simulation);
   const incidents = [repeating, timed].flatMap((rows) =>
     rows.map((row, index) => ({
       ...describeFaults(row),
-      detectedUs: findDetectionUs(row, rows[index + 1]?.beganUs ?? Infinity, simulation),
+      detectedUs: findDetectionUs(row, rows[index + 1]?.beganUs ?? Infinity, stops, simulation),
       ...describeRepair(row),
       ...countHarm(harms.get(row)),
     })),
@@ -149,26 +151,46 @@ function describeRepair({ recovery, beganUs }: Row): Repair {
   return { repair: 'done', repairedUs: repaired.us, repairedEvent: repaired.event, properties, state: order };
 }
 
-function findDetectionUs({ spans, beganUs }: Row, untilUs: number, { reactions: { groups } }: Simulation) {
-  const isAboutRow = createVictimTest(spans);
+function findDetectionUs({ spans, beganUs }: Row, untilUs: number, stops: Stops, { reactions }: Simulation) {
+  const { groups } = reactions;
+  const isAboutRow = createVictimTest(spans, stops);
   const start = firstIndex(groups.length, (index) => groups[index].first.timeUs >= beganUs);
   for (let index = start; index < groups.length && groups[index].first.timeUs < untilUs; index++)
     if (isAboutRow(groups[index].first)) return groups[index].first.timeUs;
   return null;
 }
 
-/** Whether a reaction gives up a process that these faults have hit, or have put behind a partition. */
-export function createVictimTest(spans: readonly FaultSpan[]): (reaction: Reaction) => boolean {
+/** For each process: its crashes, leaves and pauses, in order of time. */
+type Stops = ReadonlyMap<Address, readonly { readonly firing: Firing }[]>;
+
+export function groupStops({ observers }: Simulation): Stops {
+  const stops = observers.faultLog.firings
+    .filter(({ kind }) => kind === 'pause' || isEndedByRestart(kind))
+    .flatMap((firing) => firing.targets.map((address) => ({ address, firing })));
+  return Map.groupBy(stops, ({ address }) => address);
+}
+
+/**
+ * Whether a reaction gives up a process that these faults have hit, or have put behind a partition.
+ * Once another fault has stopped that process, the reaction is about the other fault.
+ */
+export function createVictimTest(spans: readonly FaultSpan[], stops: Stops): (reaction: Reaction) => boolean {
   const firings = spans.flatMap((span) => span.firings);
   const hitUs = new Map<Address, number>();
   for (const { targets, began } of firings)
     for (const address of targets) hitUs.set(address, Math.min(began.us, hitUs.get(address) ?? Infinity));
   const cuts = firings.filter(({ isOfNetwork }) => isOfNetwork);
+  const own = new Set(firings);
+  const isVictim = (address: Address, us: number) => {
+    const firstUs = hitUs.get(address) ?? Infinity;
+    const latest = stops.get(address)?.findLast(({ firing }) => firing.began.us <= us)?.firing;
+    return firstUs <= us && (latest === undefined || own.has(latest) || latest.began.us <= firstUs);
+  };
   return ({ loss, timeUs }) => {
     if (loss === null || loss.condition === 'up' || loss.condition === 'moved') return false;
     // What is given up is then the service of the victims.
     if (loss.condition === 'degraded') return hitUs.size > 0;
-    if (loss.condition !== 'unreachable') return (hitUs.get(loss.address) ?? Infinity) <= timeUs;
+    if (loss.condition !== 'unreachable') return isVictim(loss.address, timeUs);
     return cuts.some(({ began, ended }) => began.us <= timeUs && timeUs <= (ended?.us ?? Infinity));
   };
 }

@@ -100,3 +100,9 @@ test('the times after the first are offsets', () => {
     ['a + b + 2 more', '10s', '–', '+188ms', '+2s', '1', '2,000', '+1m10.3s'],
   ]);
 });
+
+test('a fault is not detected when its victim is given up after another fault', () => {
+  const { incidents } = report(`${RING}, faults: [{ every: 5s, until: 12s, pause: { nodes: n3, for: 1ms } },
+    { at: 20s, crash: n3 }]`);
+  expect(incidents.map(({ detectedUs }) => detectedUs !== null)).toEqual([false, true]);
+});
