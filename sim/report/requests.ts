@@ -41,7 +41,7 @@ export interface Result {
 export const UNSERVED_RESULT: Result = { class: 'noResult', kind: UNSERVED };
 
 /** For an operation that has begun. A verdict that the judge does not define is the engine's: aborted or overdue. */
-export function classifyVerdict({ judge }: HasJudge, verdict: string): EndedClass {
+function classifyVerdict({ judge }: HasJudge, verdict: string): EndedClass {
   const definition = judge.verdicts[verdict];
   if (definition?.good) return 'correct';
   return definition === undefined || definition.noResult ? 'noResult' : 'wrong';

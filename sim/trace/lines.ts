@@ -21,7 +21,7 @@ const kinded = z.custom<Kinded>(
 );
 const counts = z.record(z.string(), z.int().min(0));
 
-export const manifestLine = z.strictObject({
+const manifestLine = z.strictObject({
   type: z.literal('trace'),
   format: z.literal(TRACE_FORMAT, { error: `this reader knows format ${TRACE_FORMAT} only` }),
   engine: z.string(),
@@ -109,7 +109,7 @@ const results = [
   consequence('breakdown', { rule: z.string(), message: z.string(), stack: z.array(z.string()) }),
 ] as const;
 
-export const eventLine = z.strictObject({
+const eventLine = z.strictObject({
   type: z.literal('event'),
   n: z.int().min(1),
   us,
