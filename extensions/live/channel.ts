@@ -7,6 +7,8 @@ import type { SocketAddress } from './udp.ts';
 /** The same for all processes of a network. */
 export interface NetworkSetup {
   readonly network: string;
+  /** Unlike `network`, it is in no multicast, which all users of the host can read. */
+  readonly secret: string;
   /** For the log of steps and for saved data. */
   readonly folder: string;
   readonly speed: number;

@@ -6,10 +6,12 @@ import type { RemoteInfo, Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { request as httpRequest, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { memoize } from '../../sim/base/collections.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import type { FailureReason } from '../../sim/contract/input.ts';
 import type { Address, Kinded } from '../../sim/contract/protocol-types.ts';
 import { createJsonServer, HttpError, type JsonResponse, LIMITS, parseJson, readJson } from './http.ts';
+import { isOwnUser } from './socket-owner.ts';
 import { bindUdp, confineMulticast, joinGroup, type SocketAddress } from './udp.ts';
 
 /** The messages of one multicast group as plain text, in place of JSON. */
@@ -25,6 +27,11 @@ export interface EndpointOptions {
   readonly self: Address;
   /** Messages with another value are dropped, so two networks cannot mix. It is no secret. */
   readonly network: string;
+  /**
+   * With one, the other users of this host are refused. The requests of peers carry it, because it
+   * would take too long to look up the owner of each of their connections.
+   */
+  readonly secret?: string | undefined;
   /** The kinds of messages that exist; null if any may. */
   readonly kinds: readonly string[] | null;
   /** The IP group that carries all multicasts. Without one, each process gets a copy. */
@@ -51,10 +58,13 @@ interface Envelope {
 }
 
 const PEER_PATH = '/peer';
+const SECRET_HEADER = 'peerscope-secret';
 /** The statuses of input that makes no sense. */
 const MALFORMED = [400, 413];
 /** The largest payload of UDP over IPv4. */
 const MAX_DATAGRAM_BYTES = 65_507;
+
+const isOwnConnection = memoize(isOwnUser);
 
 export class Endpoint {
   /** Where each process listens, by address. */
@@ -170,6 +180,7 @@ export class Endpoint {
         wasIdle = true;
         request.destroy();
       });
+      if (this.options.secret !== undefined) request.setHeader(SECRET_HEADER, this.options.secret);
       const body = this.wrap(message);
       this.warnIfTooLarge(`request "${message.kind}"`, body);
       request.on('error', () => {}).end(body);
@@ -199,7 +210,10 @@ export class Endpoint {
   }
 
   private async respond(request: IncomingMessage, closed: AbortSignal): Promise<JsonResponse> {
-    const { serveClient, network, self } = this.options;
+    const { serveClient, network, secret, self } = this.options;
+    const isAdmitted = secret === undefined || request.headers[SECRET_HEADER] === secret;
+    if (!isAdmitted && !(await isOwnConnection(request.socket)))
+      throw new HttpError(403, 'only the user who has started this network may send it requests');
     const receiver = await this.receiver;
     if (request.url !== PEER_PATH || request.method !== 'POST') {
       if (serveClient === undefined) throw new HttpError(404, 'this process has no routes for clients');

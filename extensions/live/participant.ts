@@ -71,7 +71,7 @@ class Participant {
   private hasWarned = false;
   private readonly checkLosses = createLossCheck((text) => tell({ kind: 'warning', text }));
 
-  constructor(plan: Plan, { network, folder, speed, group }: NetworkSetup, self: Address, role: string) {
+  constructor(plan: Plan, { network, secret, folder, speed, group }: NetworkSetup, self: Address, role: string) {
     const { system, config } = plan;
     this.plan = plan;
     this.self = self;
@@ -79,7 +79,7 @@ class Participant {
     this.log = openSync(stepLogPath(folder), 'a');
     this.nowUs = () => readClockUs(this.zeroNs, speed);
     this.endpoint = new Endpoint({
-      ...{ self, network, group },
+      ...{ self, network, secret, group },
       kinds: system.messages ? Object.keys(system.messages) : null,
       textFormat: originalOf(system).textFormat,
       serveClient: (request) => this.serveClient(request),

@@ -10,7 +10,7 @@ export const liveCommand = (add: AddCommand) =>
     name: 'live',
     summary: 'run a scenario as real processes on loopback, with UDP and HTTP',
     description:
-      'Starts each participant as a process of its own on 127.0.0.1, in real time. It plays the scenario, serves the operations of the system over HTTP, and prints the usual report. There is no authentication (docs/how-to/run-live.md).',
+      'Starts each participant as a process of its own on 127.0.0.1, in real time. It plays the scenario, serves the operations of the system over HTTP, and prints the usual report. On Linux it refuses the requests of other users (docs/how-to/run-live.md).',
     examples: [
       'live originals/chord --speed 5',
       'live originals/supernode --manual --port 7100',

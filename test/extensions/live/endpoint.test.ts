@@ -1,4 +1,6 @@
-import { expect, onTestFinished, test } from 'vitest';
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Endpoint } from '../../../extensions/live/endpoint.ts';
 import { eventually } from '../../support/eventually.ts';
 
@@ -44,4 +46,32 @@ test('a reply that is too large is reported', async () => {
   const endpoint = await listen(async () => ({ kind: 'index', text: 'x'.repeat(9e6) }), warnings);
   expect(await endpoint.request(0, { kind: 'ping' }, new AbortController().signal)).toBe('reset');
   expect(warnings).toEqual([expect.stringContaining('cannot send a reply "index"')]);
+});
+
+/** The options of a child that has another user than the server. Only root can really start one. */
+function asOtherUser(): { uid?: number } {
+  const own = process.geteuid();
+  if (own === 0) return { uid: 65_534 };
+  const spy = vi.spyOn(process, 'geteuid').mockReturnValue(own + 1);
+  onTestFinished(() => spy.mockRestore());
+  return {};
+}
+
+test.runIf(process.platform === 'linux').each([
+  ['the own user', () => ({}), '200'],
+  ['another user', asOtherUser, '403'],
+])('with a secret, peers are served, and %s gets its status', async (_, asUser, status) => {
+  const serveClient = async () => ({ status: 200, body: 'OK' });
+  const endpoint = new Endpoint({ self: 0, network: 'test', secret: 'key', kinds: null, warn() {}, serveClient });
+  onTestFinished(() => endpoint.close());
+  const port = await endpoint.listen({ host: '127.0.0.1', port: 0 });
+  endpoint.book = [{ host: '127.0.0.1', port }];
+  endpoint.deliverTo({ onDatagram() {}, onRequest: async () => ({ kind: 'pong' }) });
+  const body = JSON.stringify({ network: 'test', from: 0, message: { kind: 'ping' } });
+  const options = { env: { PATH: process.env.PATH }, cwd: '/', ...asUser() };
+  for (const path of ['/leave', '/peer']) {
+    const words = ['-s', '-o', '/dev/null', '-w', '%{http_code}', '-d', body, `127.0.0.1:${port}${path}`];
+    expect((await promisify(execFile)('curl', words, options)).stdout).toBe(status);
+  }
+  expect(await endpoint.request(0, { kind: 'ping' }, new AbortController().signal)).toEqual({ kind: 'pong' });
 });
