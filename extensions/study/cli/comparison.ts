@@ -2,7 +2,7 @@
 
 import type { Palette } from '../../../cli/shell/terminal.ts';
 import { hangingIndent, paragraph } from '../../../cli/text/layout.ts';
-import { type Comparison, compareWithPublished } from '../comparison.ts';
+import { type Comparison, compareWithPublished, lacksInterval } from '../comparison.ts';
 import { bandText, chooseScales, intervalText, numberText, type Scale } from '../format.ts';
 import type { Results } from '../results.ts';
 
@@ -35,7 +35,8 @@ export function verdictText(comparisons: readonly Comparison[]): string {
   if (open > 0) {
     const counts = `${same.length} within, ${open} inconclusive, ${judged.length - same.length - open} outside`;
     const censoring = judged.some(isCensored) ? ', or if some runs ended before the event' : '';
-    return `Tolerance bands: ${counts}. A result is inconclusive if its mean is outside the band, but its confidence interval overlaps it${censoring}:`;
+    const rareFault = judged.some(hasRareFault) ? ', or if a fault was too rare for an interval' : '';
+    return `Tolerance bands: ${counts}. A result is inconclusive if its mean is outside the band, but its confidence interval overlaps it${censoring}${rareFault}:`;
   }
   if (judged.length === 1)
     return same.length === 1 ? 'The result is within its tolerance band.' : 'The result is outside its tolerance band:';
@@ -44,6 +45,11 @@ export function verdictText(comparisons: readonly Comparison[]): string {
 }
 
 const isCensored = ({ result, measure }: Comparison) => (result.estimates[measure]?.unended ?? 0) > 0;
+
+function hasRareFault({ result, measure }: Comparison): boolean {
+  const estimate = result.estimates[measure];
+  return estimate !== null && lacksInterval(estimate);
+}
 
 function outsideText({ result, measure, published, agreement }: Comparison, { study }: Results, scale: Scale): string {
   const ours = intervalText(result.estimates[measure], scale);

@@ -26,3 +26,14 @@ test.each([
   );
   expect(compareWithPublished(results)).toMatchObject([{ agreement }]);
 });
+
+test.each([
+  [2, 'inconclusive'],
+  [3, 'outside'],
+])('a mean outside the band, if a random fault has struck %i of 5 runs, is %s', (struck, agreement) => {
+  const results = resultsOf('repeat: 5\npublished: [[time-outs, within], [50, 1]]', (_, seed) => ({
+    values: { 'time-outs': seed },
+    conditions: { absentFaults: seed <= struck ? [] : ['A crash by churn'] },
+  }));
+  expect(compareWithPublished(results)).toMatchObject([{ agreement }]);
+});
