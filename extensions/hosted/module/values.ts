@@ -31,8 +31,5 @@ function describeUnsupported(value: unknown): string | null {
 
 function revive(_key: string, value: unknown): unknown {
   const hex = (value as { $bytes?: unknown } | null)?.$bytes;
-  if (typeof hex !== 'string') return value;
-  const bytes = new Uint8Array(hex.length / 2);
-  for (let i = 0; i < bytes.length; i++) bytes[i] = Number.parseInt(hex.slice(2 * i, 2 * i + 2), 16);
-  return bytes;
+  return typeof hex === 'string' ? Uint8Array.fromHex(hex) : value;
 }
