@@ -75,6 +75,12 @@ test("the locale is en-US, whatever the computer's is", () => {
   expect(runInNode(outer, 'tr_TR.UTF-8')).toEqual(runInNode(file));
 });
 
+test('a library that asks for the version of Node gets the one that Peerscope requires', () => {
+  const { engines } = JSON.parse(readFileSync(new URL(urlOf('package.json')), 'utf8'));
+  const major = engines.node.replace('>=', '');
+  expect(run('console.log(process.version, process.versions.node)').lines).toEqual([`v${major}.0.0 ${major}.0.0`]);
+});
+
 test("the legacy API of url causes no warning on the simulator's own terminal", () => {
   const file = writeProgram(
     root,

@@ -77,14 +77,15 @@ test('callbacks, promises and unhandled rejections come in the order of the real
   for (const [i, source] of sources.entries()) expect(lines[i], source).toBe(expected[i]);
 });
 
-// Node 26 evaluates an ES module like a script. The realm keeps its order, on which stored runs depend.
+const TICK_AND_PROMISE = `Promise.resolve().then(() => console.log('promise')); process.nextTick(console.log, 'tick')`;
+
 test.each([
-  ['main.cjs', ['tick', 'promise'], ['tick', 'promise']],
-  ['main.mjs', ['promise', 'tick'], ['tick', 'promise']],
-])('at the top level of %s, the order is %j, and in Node %j', (name, inRealm, inNode) => {
-  const source = `Promise.resolve().then(() => console.log('promise')); process.nextTick(console.log, 'tick')`;
+  ['main.cjs', TICK_AND_PROMISE],
+  ['main.mjs', TICK_AND_PROMISE],
+  ['main.mjs', `${TICK_AND_PROMISE}; await 0`],
+])('the top level of %s has the order of the real Node: %s', (name, source) => {
   const file = writeProgram(root, { [name]: source });
-  expect([runProgram(file).lines, runInNode(file)]).toEqual([inRealm, inNode]);
+  expect(runProgram(file).lines).toEqual(runInNode(file));
 });
 
 test('timers fire by their time, and at one time in the order in which they were set', () => {

@@ -85,8 +85,7 @@ function createBuffer(): object {
   const limits = { constants, kMaxLength: constants.MAX_LENGTH, kStringMaxLength: constants.MAX_STRING_LENGTH };
   // Packages test whether these exist.
   const missing = { Blob: undefined, File: undefined };
-  // Node has removed `SlowBuffer`, but stored runs of code that uses it must still replay.
-  const own = { Buffer, SlowBuffer: Buffer.allocUnsafeSlow, atob, btoa, INSPECT_MAX_BYTES: 50 };
+  const own = { Buffer, atob, btoa, INSPECT_MAX_BYTES: 50 };
   return borrowModule('buffer', /^is|^transcode$/, { ...own, ...limits, ...missing });
 }
 

@@ -9,8 +9,8 @@ import { randomInt } from '../random.ts';
 import { makeRefusal } from '../refusals.ts';
 import { getOutput, getStdin } from './stdio.ts';
 
-/** Libraries choose their code by this number, so another one would change stored runs. */
-const VERSION = '20.20.0';
+/** The oldest Node that runs Peerscope. Libraries choose their code by it, so it must not be the host's. */
+const VERSION = '26.0.0';
 
 function emitWarning(warning: string | Error, kind?: string | { type?: string; code?: string }, code?: string): void {
   write(2, `Warning: ${warning}\n`);

@@ -5,6 +5,9 @@ import { makeRefusal } from '../refusals.ts';
 import { TextDecoder } from '../web/encoding.ts';
 import { Buffer } from './buffer.ts';
 
+/** Node's default. The package has 16 KiB. */
+const HIGH_WATER_MARK_BYTES = 64 * 1024;
+
 let streams: typeof import('node:stream') | undefined;
 
 /** The first call loads the package, which takes milliseconds. */
@@ -13,6 +16,7 @@ export function loadStreams(): typeof import('node:stream') {
   const { Stream } = require('readable-stream');
   for (const name of ['Readable', 'Writable', 'Duplex'])
     for (const method of ['fromWeb', 'toWeb']) Stream[name][method] = makeRefusal(`stream.${name}.${method}`);
+  Stream.setDefaultHighWaterMark(false, HIGH_WATER_MARK_BYTES);
   streams = Object.assign(Stream, { duplexPair });
   return Stream;
 }
