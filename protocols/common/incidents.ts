@@ -27,8 +27,8 @@ export function countSearchResult<J extends SearchIncidents>(judgeState: J, { ve
 
 const NAMES_SHOWN = 5;
 
-/** A list of names for a sentence. A long list is cut. */
-export function formatNames(names: readonly string[]): string {
-  const shown = names.slice(0, NAMES_SHOWN).join(', ');
+/** A list of names for a sentence. A long list is cut, and `toName` is called only for the part that is shown. */
+export function formatNames<T>(names: readonly T[], toName: (each: T) => string = String): string {
+  const shown = names.slice(0, NAMES_SHOWN).map(toName).join(', ');
   return names.length <= NAMES_SHOWN ? shown : `${shown} and ${names.length - NAMES_SHOWN} more`;
 }

@@ -3,8 +3,8 @@
 import { describe, expect, test } from 'vitest';
 import { EMPTY_INDEX, type Item, itemsOf, setItems } from '../../../protocols/common/holder-index.ts';
 import { addIncident, countSearchResult, formatNames, NO_INCIDENTS } from '../../../protocols/common/incidents.ts';
+import { checkIndexes } from '../../../protocols/common/index-accuracy.ts';
 import {
-  checkIndexes,
   EMPTY_REGISTRY,
   findRegistries,
   type Registry,
@@ -183,7 +183,11 @@ describe('a registry', () => {
   ])('that has holder %d with %s is checked against ana at %j with %s', (holder, keys, homes, has, text) => {
     const found = checkIndexes(
       [[0, registered(EMPTY_REGISTRY, holder, keys)]],
-      [{ holder: 1, homes, inventory: { resources: [...has], listItems: () => items(has) } }],
+      {
+        holders: [[1, has]],
+        listHomes: () => homes,
+        takeInventory: (own) => ({ resources: [...own], listItems: () => items(own) }),
+      },
       world,
     );
     expect(found && `${found.message} <${found.processes}>`).toBe(text);

@@ -11,6 +11,7 @@ import {
   has,
   hashOf,
   type Key,
+  listUnsorted,
   remove,
   set,
   sizeOf,
@@ -59,6 +60,23 @@ describe('a trie', () => {
     for (const one of changes) {
       expect(get(trie, one.key)).toBe(map.get(one.key));
       expect(has(trie, one.key)).toBe(map.has(one.key));
+    }
+  });
+
+  test('lists its numeric keys after each update, while it grows to several levels and shrinks again', () => {
+    const all = Array.from({ length: 700 }, (_, i) => i);
+    const list = (trie: Trie<true>) =>
+      listUnsorted(trie)
+        .toSorted((a, b) => a - b)
+        .join();
+    let trie: Trie<true> = null;
+    for (const key of all) {
+      trie = set(trie, key, true);
+      expect(list(trie)).toBe(all.slice(0, key + 1).join());
+    }
+    for (const key of all) {
+      trie = remove(trie, key);
+      expect(list(trie)).toBe(all.slice(key + 1).join());
     }
   });
 

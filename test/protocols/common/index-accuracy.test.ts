@@ -1,7 +1,7 @@
 // The comparisons of indexes with their holders, which remember their results, against a full scan.
 
 import { expect, test, vi } from 'vitest';
-import { findOutdated } from '../../../protocols/common/registrations.ts';
+import { findOutdated } from '../../../protocols/common/index-accuracy.ts';
 import { entriesOf } from '../../../protocols/common/trie.ts';
 import { supernode } from '../../../protocols/supernode/index.ts';
 import { superpeer } from '../../../protocols/superpeer/index.ts';
