@@ -62,15 +62,19 @@ export function toPortablePath(file: string, env: Env): string {
 
 /**
  * The same for the absolute paths in a message, such as one of Node's. The home folder becomes `~`.
- * @param module the user's code, whose folder is left out too.
+ * @param files as the message spells them. The folders of those outside the working directory are left out too.
  */
-export function hideFolders(text: string, env: Env, module?: string): string {
-  const hide = (text: string, folder: string, by: string) =>
+export function hideFolders(text: string, env: Env, files: readonly string[]): string {
+  const hide = (text: string, folder: string, by = '') =>
     dirname(folder) === folder
       ? text
       : text.replaceAll(`${pathToFileURL(folder).href}/`, by).replaceAll(folder + sep, by);
-  const fromHere = hide(text, resolveUserPath('.', env), '');
-  return hide(module === undefined ? fromHere : hide(fromHere, dirname(module), ''), homedir(), '~/');
+  const here = resolveUserPath('.', env);
+  const outside = files.filter((file) => !isInside(resolveUserPath(file, env), here)).map(dirname);
+  // A folder that lies in another one comes first.
+  const folders = [here, ...outside].sort((a, b) => b.length - a.length);
+  const shortened = folders.reduce((each, folder) => hide(each, folder), text);
+  return hide(shortened, homedir(), '~/');
 }
 
 /** A scenario's text, or a file of keys. @throws like `readBytes`. */

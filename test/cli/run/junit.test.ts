@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { junitText } from '../../../cli/run/junit.ts';
 import type { Report } from '../../../sim/report/report.ts';
 import { sim, temporaryFolder } from '../../support/cli/fake-shell.ts';
+import { writeFiles } from '../../support/cli/outside.ts';
 
 test('each expectation is a test case, and a scenario that cannot run is an error', async () => {
   const file = join(temporaryFolder(), 'results.xml');
@@ -74,4 +75,12 @@ test('an expectation without a line has no place in JUnit', () => {
     </testsuites>
     "
   `);
+});
+
+test.each(['absolute', 'relative'])('a hint does not reveal the %s folder of a scenario outside', async (kind) => {
+  const top = temporaryFolder();
+  writeFiles(top, { 'private/ring.yaml': '', 'work/notes.txt': '' });
+  const scenario = join(kind === 'absolute' ? top : '..', 'private/rings.yaml');
+  await sim([scenario, '--junit', 'results.xml'], { env: { INIT_CWD: join(top, 'work') } });
+  expect(readFileSync(join(top, 'work/results.xml'), 'utf8')).toContain('did you mean ring.yaml?');
 });
