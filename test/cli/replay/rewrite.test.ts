@@ -141,3 +141,10 @@ test('an HTML file is not replaced by the recording in it', async () => {
   expect([code, readFileSync(join(folder, 'first.html'), 'utf8')]).toEqual([2, page]);
   expect(err).toContain('first.html: not rewritten: it is an HTML file');
 });
+
+test('the absolute path by which a draft names its scenario is left out', async () => {
+  const text = `peerscope-recording: 1\nmoments: []\nfile: ${JSON.stringify(join(folder, 'far.yaml'))}\n`;
+  writeFiles(folder, { 'far.yaml': SCENARIO, 'far.recording': text });
+  expect((await sim(['replay', 'far.recording', '--rewrite'], { env })).code).toBe(0);
+  expect(readFileSync(join(folder, 'far.recording'), 'utf8')).toContain('\nfile: far.yaml\n');
+});
