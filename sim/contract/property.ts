@@ -11,8 +11,8 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
   readonly source?: string;
   /**
    * Returns null if the property holds. It is checked after each event that changes what it reads:
-   * states, the judge's state, operations, or messages in flight. Time alone does not count, but a
-   * check that reads it is repeated at the end of the run. It must have no side effects: to learn
+   * states, the judge's state, operations, or messages in flight. A check that reads the time is
+   * also made just before each event, and at the end of the run. It must have no side effects: to learn
    * which fields it reads, the engine may call it a second time, with proxies of the states.
    */
   check(world: World<P>, judgeState: J): Violation | null;
@@ -30,7 +30,7 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
   readonly isOfTest?: true;
   /** @internal For a property of a test, which has no judge of its own. `check` reads it with `world.recall`. */
   readonly memory?: Fold<P, unknown>;
-  /** @internal Peerscope itself defines it, so it has none of the mistakes that a run looks for. */
+  /** @internal Peerscope itself defines it, so it has none of the mistakes that a run looks for, and no checks before events. */
   readonly isBuiltIn?: true;
   /** Only the result of an operation, or of one with these names, can violate it. Without such results it is undecided. */
   readonly aboutAnswers?: true | readonly string[];

@@ -1,7 +1,7 @@
 import type { Property } from '../../contract/property.ts';
 import type { ProtocolTypes } from '../../contract/protocol-types.ts';
-import type { Violation } from '../../contract/violation.ts';
-import type { ResultWindow } from '../../engine/judge/reader.ts';
+import { checkProperty, type Violation } from '../../contract/violation.ts';
+import { type ResultWindow, TIME } from '../../engine/judge/reader.ts';
 import type { RunView } from '../../engine/run-view.ts';
 import { CachedCheck } from './cached-check.ts';
 import { applyResult, createMonitor, type Interval, type PropertyMonitor } from './property-monitor.ts';
@@ -13,6 +13,8 @@ export class Watch<P extends ProtocolTypes> {
   readonly check: CachedCheck<P>;
   /** Whether something has happened since its last check that could affect it. */
   isDue = true;
+  /** What `checkBeforeEvent` has found. It counts at that event, even if the event undoes it. */
+  beforeEvent: Violation | null = null;
   /**
    * Lacks the following fields' latest values until someone reads `monitor`. A copy costs more than
    * most checks, and a copy of all intervals at each change would make long churn quadratic.
@@ -45,6 +47,20 @@ export class Watch<P extends ProtocolTypes> {
     this.checkedUs = monitor.checkedUs;
     this.lastViolation = monitor.lastViolation;
     this.trueIntervals = monitor.trueIntervals.slice();
+  }
+
+  /** Whether it needs a check when only time has passed. For Peerscope's own properties, that would be too slow. */
+  get followsTime(): boolean {
+    return this.property.isBuiltIn !== true && this.saved.holds === true && this.check.hasRead(TIME);
+  }
+
+  /** Time alone can violate a property, and a check after the next event would miss it if that event undoes it. */
+  checkBeforeEvent(run: RunView<P>): void {
+    if (!this.followsTime || this.beforeEvent !== null) return;
+    const violation = this.check.call(run, checkProperty);
+    if (violation === null || violation.gaveUp === true) return;
+    this.beforeEvent = violation;
+    this.touch();
   }
 
   /** Makes it due, and its last result invalid. */

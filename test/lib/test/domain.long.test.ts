@@ -46,7 +46,7 @@ test.each([
 
 test.runIf(isFull)('it needs a fault if the test does, although an idle run would fail too', async () => {
   const always = (world) =>
-    world.nowUs < 3e6 ||
+    world.nowUs < 3.5e6 ||
     new Set(
       world
         .ended()
