@@ -85,7 +85,9 @@ export class FaultLog<P extends ProtocolTypes> extends RunReader<P> implements O
       const { live, isLeaving, status, faults, hostRecord } = this.run.processes[address];
       if (kind === 'pause') return status === 'paused';
       if (isEndedByRestart(kind)) return !live || isLeaving;
-      return [...faults, ...hostRecord.faults].some(({ args, sinceUs }) => args.kind === kind && sinceUs === began.us);
+      // A host keeps a fault of its processes for newcomers, also after that fault has ended.
+      const active = FAULTS[kind]?.lasting?.on === 'host' ? hostRecord.faults : faults;
+      return active.some(({ args, sinceUs }) => args.kind === kind && sinceUs === began.us);
     });
   }
 

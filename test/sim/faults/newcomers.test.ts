@@ -165,3 +165,8 @@ test('a host that churn has crashed reboots for a replacement that needs it', ()
   simulation.run();
   expect([3, 4].map((address) => simulation.world.alive(address))).toEqual([false, true]);
 });
+
+test.each(['rack', 'old'])('a fault of the disk of %s ends at its time', (nodes) => {
+  const { observers } = run([{ at: '10s', disk: { nodes, writes: 'refused', ...FOR } }]);
+  expect(observers.faultLog.firings).toMatchObject([{ ended: { us: 20 * SECOND } }]);
+});
