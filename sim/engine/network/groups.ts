@@ -29,6 +29,10 @@ export class Groups {
     return this.members.get(group)?.has(address) === true;
   }
 
+  hasJoinedAny(address: Address): boolean {
+    return (this.joined.get(address)?.size ?? 0) > 0;
+  }
+
   /** The members by address, so that the order of copies does not depend on who joined first. */
   list(group: string): readonly Address[] {
     const members = this.members.get(group);
