@@ -5,6 +5,7 @@ import { simulate } from '../../../lib/test/simulate.ts';
 import { passOn, stepOf } from '../../../sim/contract/context.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { reportOf } from '../../../sim/report/report.ts';
+import { at } from '../../support/engine/scripted-runs.ts';
 import { loadText } from '../../support/load-text.ts';
 
 const OWN_LINE = /strictness\.test\.ts:\d+/;
@@ -154,4 +155,46 @@ test('Math.random ends the run at its line, and works again afterwards', () => {
   expect(breakdown.stack[0]).toMatch(OWN_LINE);
   expect(Math.random).toBe(random);
   expect(play(system, 'strict: false').breakdown).toBeNull();
+});
+
+test.each([
+  ['Math.random', { onLeave: () => ({ leads: Math.random() > 1 }) }, 'no exception'],
+  ['a wrong argument', { onLeave: (state, ctx) => ctx.send('peer-1', { kind: 'bye' }) ?? state }, 'valid effects'],
+  ['a misspelt handler', { onLeaving: (state) => state }, 'known names'],
+])('%s ends the run also in an action that is injected by hand', (_, handlers, rule) => {
+  const system = defineElection(defineMachine({ ...talking, ...handlers }));
+  const { plan } = loadText('system: election\nnodes: 3\nduration: 1m', { systems: new Map([['election', system]]) });
+  const simulation = new Simulation(plan);
+  simulation.inject(at(0, 'leave', 'peer-0').action, 'leave');
+  expect(simulation.breakdown?.rule).toBe(rule);
+});
+
+describe('world.alive', () => {
+  const leading = (findLeader) => {
+    const check = (world) => liveProcesses(world).filter((each) => world.alive(findLeader(each))).length < 2;
+    const properties = { 'one leader': { description: '', check } };
+    return defineSystem({ name: 'election', roles: { peer: defineMachine(talking) }, properties });
+  };
+
+  test.each([
+    ['a process', (process) => process],
+    ['a name', ({ name }) => name],
+  ])('ends the run at its line if it gets %s, for which it would always be false', (_, findLeader) => {
+    const { breakdown } = play(leading(findLeader));
+    expect(breakdown.message).toMatch(/world.alive was called with .*, expected the address of a process/);
+    expect(breakdown.stack[0]).toMatch(OWN_LINE);
+    expect(play(leading(findLeader), 'strict: false').warnings.join()).toContain('world.alive was called with');
+  });
+
+  test.each([null, undefined, false, -1])('takes %s for no process', (none) => {
+    expect(play(leading(() => none))).toMatchObject({ breakdown: null, warnings: [] });
+  });
+});
+
+test('a Map in the boot value is locked, or it would survive a crash', () => {
+  const peer = defineMachine({ start: ({ seen }) => ({ leads: seen.set(seen.size, true).size > 1 }) });
+  const populate = () => [{ role: 'peer', name: null, host: null, boot: { seen: new Map() } }];
+  const system = defineElection(peer);
+  const { breakdown } = play({ ...system, membership: { ...system.membership, populate } });
+  expect(breakdown?.rule).toBe('no mutation');
 });

@@ -33,7 +33,7 @@ test('the valid system has no mistake, and its plans have the system itself', ()
   expect(planFor(system).system).toBe(system);
 });
 
-const ONLY_SHOWS = /^(warnings|metrics|messages|describe|judge\.stretch)|timeLimit|whyUntested/;
+const ONLY_SHOWS = /^(warnings|metrics|describe|judge\.stretch)|timeLimit|whyUntested/;
 const hooks = listHooks(createParts()).filter((path) => !['configure', 'scene'].includes(path));
 
 describe('a function that throws is named with its line', () => {
@@ -97,7 +97,6 @@ test.each([
 test.each([
   ['judge.verdict', gives({ verdict: 'correct', measures: { stretch: Number.NaN } }), 'NaN for measures.stretch'],
   ['properties.sane.check', gives({ message: 'bad', processes: [0, 99] }), 'returned 99 for processes[1]'],
-  ['properties.sane.check', () => (world) => !world.alive('peer-1'), 'world.alive was called with "peer-1"'],
   ['metrics.size.gauge', gives([1, 2]), 'returned [1, 2], expected a number'],
   ['metrics.ticks.perNode', gives(Infinity), 'expected a finite number'],
   ['metrics.seen.isHeadline', is(true), 'is true, expected a function'],
@@ -210,9 +209,25 @@ test.each([
 });
 
 test('with strict: false, an invalid size counts as the default', () => {
-  const fingerprintWith = (bytes) =>
-    play(withMistake('messages.hello.bytes', gives(bytes)), LENIENT).simulation.fingerprint;
-  expect(fingerprintWith(-2_000)).toBe(fingerprintWith(100));
+  const fingerprintWith = (change) => play(withMistake('messages.hello.bytes', change), LENIENT).simulation.fingerprint;
+  expect(fingerprintWith(gives(-2_000))).toBe(fingerprintWith(gives(100)));
+  expect(fingerprintWith(throws)).toBe(fingerprintWith(gives(100)));
+});
+
+test.each([
+  ['judge', 'jugde'],
+  ['membership', 'memberhsip'],
+  ['configure', 'configur'],
+  ['messages', 'message'],
+])('a system whose %s is named %s does not run with the default', (name, misspelt) => {
+  const { [name]: part, ...rest } = createParts();
+  const { breakdown } = new Simulation(planOf(defineSystem({ ...rest, [misspelt]: part })));
+  expect(breakdown?.message).toMatch(new RegExp(`^${misspelt} is .*, expected it under the name ${name}$`));
+});
+
+test('a misspelt part that only shows a run does not end it', () => {
+  const { scene, ...rest } = createParts();
+  expect(play(defineSystem({ ...rest, scen: scene })).report.run.ending).toBe('complete');
 });
 
 test('a hook keeps its object, also one with private fields', () => {
