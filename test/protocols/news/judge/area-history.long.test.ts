@@ -2,10 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { get } from '../../../../protocols/news/database/tables.ts';
-import { news } from '../../../../protocols/news/index.ts';
-import type { JudgeState } from '../../../../protocols/news/judge/state.ts';
-import type { NewsTypes } from '../../../../protocols/news/types.ts';
-import type { RunSummary } from '../../../../sim/index.ts';
 import { ALL, JudgeHarness, refused } from './harness.ts';
 
 /** A wrong refusal, while other users subscribe. The search must try each subset of them to be sure. */
@@ -28,7 +24,9 @@ test.each([
   // No violation was found, but 0 would say that there is none.
   [18, Number.NaN, 1],
 ])('at the end, %i open operations leave %d areas violated and %i undecided', (count, violated, undecided) => {
-  const { world, judged } = withOpen(count);
-  const run = { world, judged, measuredFromUs: 0, before: { judged } } as unknown as RunSummary<NewsTypes, JudgeState>;
-  expect(news.summary?.(run)).toMatchObject({ 'areas not linearizable': violated, 'areas undecided': undecided });
+  const harness = withOpen(count);
+  expect(harness.summarize(harness.judged)).toMatchObject({
+    'areas not linearizable': violated,
+    'areas undecided': undecided,
+  });
 });

@@ -41,7 +41,7 @@ test('at the start the judge knows the processes, and no area has a commission',
     },
     failovers: { broken: { sport: waiting, politics: waiting }, durationsUs: [] },
   });
-  expect(Object.values(news.judge.init(world).totals)).toEqual([0, 0, 0, 0, 0]);
+  expect(Object.values(news.judge.init(world).totals)).toEqual([0, 0, 0, 0]);
   world.patch('standby', { duty: 'primary' });
   expect(news.judge.init(world).primary).toBe(1);
 });

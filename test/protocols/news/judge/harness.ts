@@ -19,6 +19,7 @@ import {
   type Judgement,
   type Observation,
   type OperationRecord,
+  type RunSummary,
   SECOND,
   type Violation,
 } from '../../../../sim/index.ts';
@@ -46,6 +47,7 @@ export class JudgeHarness {
   readonly world: StillWorld<NewsTypes, JudgeState>;
   judged: JudgeState;
   private readonly records: OperationRecord<NewsTypes>[] = [];
+  private readonly ended: { kind: string; startUs: number; verdict: string }[] = [];
 
   constructor(settings: object = {}, variant: 'described' | 'hardened' = 'described') {
     this.world = new StillWorld(news, configOf(variant, { users: 2, areas: 2, replicas: 1, ...settings }));
@@ -123,7 +125,17 @@ export class JudgeHarness {
     const record = { ...this.records[id], outcome };
     const judgement = news.judge.verdict(this.judged, this.judged, record, this.world);
     this.observe({ kind: 'noted', address: record.issuer, note: { kind: 'ended', id, outcome } });
+    this.ended.push({ kind: record.operation.kind, startUs: record.startUs, verdict: judgement.verdict });
     return judgement;
+  }
+
+  /** The metrics of the run so far. @param before the judge's state at the end of the warm-up. */
+  summarize(before: JudgeState, measuredFromUs = 0) {
+    const measured = this.ended.filter(({ startUs }) => startUs >= measuredFromUs);
+    const countEnded = (kind: string, verdict?: string) =>
+      measured.filter((each) => each.kind === kind && each.verdict === (verdict ?? each.verdict)).length;
+    const run = { world: this.world, judged: this.judged, measuredFromUs, before: { judged: before }, countEnded };
+    return news.summary!(run as unknown as RunSummary<NewsTypes, JudgeState>);
   }
 
   /** The verdict on this outcome, with its reason. @param meanwhile happens during the operation. */
