@@ -1,8 +1,8 @@
 # Shows: with anti-entropy (push-pull with digests) all peers know all folders within seconds.
 # Look at: the time to 100 %. In gossip-spread, with more messages per update, it is six times as long. Look also at the
 #   size of the digests, which name all origins each time.
-# Expect: a new version reaches all peers after about 4 cycles. Push alone needs about log2 n + ln n, which is 9 for
-#   32 peers.
+# Expect: a new version reaches all peers after about 4 cycles. Push alone needs about log2 n + ln n, which is 8.5
+#   for 32 peers.
 title: Anti-entropy with digests
 system: gossip
 seed: 1

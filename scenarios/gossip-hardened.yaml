@@ -1,6 +1,6 @@
 # Shows: the hardened variant has none of the four design flaws, under network faults and crashes.
-# Look at: the lists of the peers that crash: all others drop them at the same time. Restarted peers are known again at
-#   once.
+# Look at: the lists of the peers that crash: all others drop them within ten seconds of each other. The first version
+#   of a restarted peer replaces its old list.
 # Expect: no invariant is violated, and after the last fault all peers converge again. The partition makes a few peers
 #   suspect live ones, which no failure detector can avoid.
 title: All four design flaws fixed

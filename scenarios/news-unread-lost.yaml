@@ -1,5 +1,5 @@
 # Shows: unread news is lost (design flaw 4): it is marked as read, and then the node crashes before it can respond.
-# Look at: 10s. Ana asks for the unread news. Her client times out and retries, but now nothing is unread.
+# Look at: 10s. Ana asks for the unread news. Her client gets an error and retries, but now nothing is unread.
 # Expect: in `described`, Ana never receives the news as unread. With `--set variant=hardened` the read is one
 #   transaction with an idempotency key, so a retry gets the news, and these expectations fail.
 title: Unread news is lost

@@ -10,7 +10,7 @@ variant: described
 seed: 1
 nodes: 2
 duration: 10h
-# Each version is made just before it is sent. The timeout allows for the delay, but not for a third loss.
+# Each version is made just before it is sent. The timeout allows for one loss, but not for two in a row.
 config: { phase: together, t1: 5s, t2: 5s, t3: 1d, suspicion: 14s, expiry: never, files: 0 }
 network: { latency: 50ms, loss: 10% }
 expect:

@@ -1,6 +1,6 @@
 # Shows: push reaches all of n peers in about log2 n + ln n rounds (Pittel 1987): 10 + 6.9 for a thousand.
 # Look at: the S-curve of the one update: it doubles for ten rounds, and then has a long tail.
-# Expect: 17 rounds and a few more. Half of the peers have the update after about eleven.
+# Expect: 17 rounds and a few more. Half of the peers have the update after about ten.
 title: Rounds of push gossip
 system: gossip
 seed: 1
