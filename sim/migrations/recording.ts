@@ -10,7 +10,7 @@ import { hasTasks } from '../recording/lesson/submission.ts';
 import type { RecordedBranch, RecordedEntry, Recording } from '../recording/recording.ts';
 import { parseYaml } from '../scenario/syntax/document.ts';
 import { isRawMap } from '../scenario/syntax/raw.ts';
-import { FIRST_WITH_RANDOM_PHASE, isFormerPhase, withFormerPhase } from './former-phase.ts';
+import { FIRST_WITH_TODAYS_DEFAULTS, isFormerDefault, withFormerDefaults } from './former-defaults.ts';
 import { FIRST_WITHOUT_GUESSES, withFormerReadings } from './former-readings.ts';
 import { addSetting, readScenario } from './overrides.ts';
 import { isEarlier } from './releases.ts';
@@ -24,7 +24,7 @@ interface Migration {
 
 const MIGRATIONS: readonly Migration[] = [
   // It is first, because the others move their overrides to the front in each application.
-  { before: FIRST_WITH_RANDOM_PHASE, apply: withFormerPhase },
+  { before: FIRST_WITH_TODAYS_DEFAULTS, apply: withFormerDefaults },
   { before: '0.2.0', apply: withParticipants },
   { before: '0.8.0', apply: withoutLaterTraits },
   { before: '0.21.0', apply: withoutVersionOverrides },
@@ -50,7 +50,7 @@ export function migrateRecording(recording: Recording): Recording {
 
 /** Whether a migration writes this override of a stored run, so that it is no edit of its author. */
 export function isFromMigration(override: string, recording: Recording): boolean {
-  if (isFormerPhase(override, recording)) return true;
+  if (isFormerDefault(override, recording)) return true;
   const overrides = recording.overrides.filter((each) => each !== override);
   return migrateRecording({ ...recording, overrides }).overrides.includes(override);
 }

@@ -3,7 +3,7 @@
 import type { Recording, RecordingOrigin } from '../recording/recording.ts';
 import { shortProblemText } from '../scenario/errors/problem.ts';
 import { type LoadOptions, type LoadResult, loadScenario } from '../scenario/load.ts';
-import { withFormerPhase } from './former-phase.ts';
+import { withFormerDefaults } from './former-defaults.ts';
 import { withFormerReadings } from './former-readings.ts';
 import { LENIENT, needsLenience } from './lenient-run.ts';
 import { withRequestIndexes } from './live-log.ts';
@@ -22,7 +22,7 @@ interface Opened<T> {
 export function loadStoredScenario<T extends Stored>(given: T, options: Options): Opened<T> {
   // A recording was migrated when it was read.
   const migrated = isRecording(given) ? given : withFormerReadings(given);
-  const { stored: read, loaded } = loadWithoutRefusedFiles(withFormerPhase(migrated, options.systems), options);
+  const { stored: read, loaded } = loadWithoutRefusedFiles(withFormerDefaults(migrated, options.systems), options);
   if (!loaded.ok) return { stored: read, loaded };
   const stored = read.live === undefined ? read : { ...read, live: withRequestIndexes(read.live, loaded.plan) };
   if (!isRecording(stored) || !needsLenience(stored, loaded.plan)) return { stored, loaded };

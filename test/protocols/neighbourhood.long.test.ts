@@ -1,6 +1,6 @@
 /**
- * The map of the neighbourhood of the defaults. In each cell nearly all results are good, or a warning
- * names a remedy that makes them so. `--reporter=verbose` prints the share of good results in each cell.
+ * The map of the neighbourhood of the defaults. In each cell nearly all results are good. Only gossip may
+ * need the remedy that a warning names. `--reporter=verbose` prints the share of good results in each cell.
  */
 import { describe, expect, test } from 'vitest';
 import { SECOND } from '../../sim/base/time.ts';
@@ -20,6 +20,7 @@ describe.each(ROWS)(
       const { good, advice, simulation } = runWith(scenario, cell);
       const advised = advice.length === 0 ? good : runWith(scenario, [...cell, ...advice]).good;
       console.log(`${system} ${name}\t${good}\t${advised}\t${advice.join(' ')}`);
+      if (system !== 'gossip') expect(good).toBeGreaterThanOrEqual(NEARLY_ALL);
       expect(advised, `good results with the advice [${advice}]`).toBeGreaterThanOrEqual(NEARLY_ALL);
       if (good < NEARLY_ALL && cell[0] === 'nodes=16') {
         const lateCrash = `faults={ at: ${simulation.nowUs - SECOND}us, crash: any }`;

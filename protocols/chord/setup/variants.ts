@@ -110,10 +110,12 @@ export const VARIANTS = {
     description:
       'Stoica et al. 2003: stabilize, notify, fix_fingers, check_predecessor, successor list, replicas (Zave: original).',
     traits: paper,
+    fitsTimeouts: true,
   },
   correct: {
     description:
       'Zave: corrected join, stabilize and rectify, from r + 1 members. The inductive invariant holds if failure detection is perfect (no false suspicions).',
     traits: correct,
+    fitsTimeouts: true,
   },
 } satisfies Record<string, Variant>;

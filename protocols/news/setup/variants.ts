@@ -83,5 +83,6 @@ export const VARIANTS = {
       reportsProgress: true,
       acknowledgesReads: true,
     } satisfies NewsTraits,
+    fitsTimeouts: true,
   },
 } satisfies Record<string, Variant>;

@@ -60,5 +60,6 @@ export const VARIANTS = {
       ordersRegistrations: true,
       trustsDenials: false,
     } satisfies SupernodeTraits,
+    fitsTimeouts: true,
   },
 } satisfies Record<string, Variant>;

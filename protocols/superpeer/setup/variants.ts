@@ -66,5 +66,6 @@ export const VARIANTS = {
       waitsOutRegistration: true,
       spreadsTransfers: true,
     } satisfies SuperpeerTraits,
+    fitsTimeouts: true,
   },
 } satisfies Record<string, Variant>;

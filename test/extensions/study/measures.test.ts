@@ -87,7 +87,8 @@ test('each measure of a study has the unit and the description of its metric', (
 
 test.each(['', ' max', ' = 0'])('a metric with a label is the same measure under either name: "timeouts%s"', (end) => {
   const simulation = runText(
-    '{ system: chord, nodes: 8, duration: 30s, network: { loss: 20% }, workload: [lookup: { rate: 2/s }] }',
+    `{ system: chord, nodes: 8, duration: 30s, config: { rpcTimeout: 500ms }, network: { loss: 20% },
+      workload: [lookup: { rate: 2/s }] }`,
   );
   const known = availableMeasures(simulation.plan.system);
   const observe = (name: string) =>

@@ -14,7 +14,8 @@ const STORE = toScenario(chord, 'nodes: 4, duration: 10s, workload: { upload: { 
 
 test('a study marks only the parameter value whose lookups fail, and warns that its latency includes failures', () => {
   const vary = { 'network.latency': ['50ms', '150ms'] };
-  const results = runStudy(chord, RING, { vary, repeat: 2, measure: ['lookups latency mean', 'lookups correct'] });
+  const set = { 'config.rpcTimeout': '500ms' };
+  const results = runStudy(chord, RING, { set, vary, repeat: 2, measure: ['lookups latency mean', 'lookups correct'] });
   expect(buildPanels(results).map(({ rows }) => rows.map(({ marks }) => marks))).toEqual([
     [[], ['mixed latency', 'timeouts']],
     [[], ['timeouts']],

@@ -56,8 +56,16 @@ test.each([
 test('hardened supernodes remove a live node if heavy loss never ends, but not with a calm phase', () => {
   const text = scenario('hunt/supernode-hardened.yaml').replace('loss: 2%', 'loss: 40%');
   const expected = [{ 'every live node registered': 'stable after 3m30s' }];
+  // A default timeout would grow with the loss.
+  const config = {
+    ...plainOf(text).config,
+    healthTimeout: '1s',
+    healthEvery: '5s',
+    forgottenAfter: '15s',
+    requestTimeout: '2s',
+  };
   const fails = (text: string) =>
-    runScenario({ ...plainOf(text), workload: [], expect: expected }, { systems }).failures.length > 0;
+    runScenario({ ...plainOf(text), config, workload: [], expect: expected }, { systems }).failures.length > 0;
   expect([text, text.replace(/, calm: \w+/, '')].map(fails)).toEqual([false, true]);
 });
 

@@ -1,10 +1,10 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { modify } from '../../../lib/index.ts';
 import { supernode } from '../../../lib/systems.ts';
 import { runAttemptToEnd } from '../../../player/lesson/exercise-runs.ts';
 import { createLesson } from '../../../player/lesson/lesson.ts';
 import { systems } from '../../../protocols/registry.ts';
-import { withFormerPhase } from '../../../sim/migrations/former-phase.ts';
+import { isFormerDefault, withFormerDefaults } from '../../../sim/migrations/former-defaults.ts';
 import { THIS_RELEASE } from '../../../sim/migrations/releases.ts';
 import { loadStoredScenario } from '../../../sim/migrations/stored-scenario.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
@@ -29,13 +29,42 @@ test.each([
   ['0.20.0', 'system: news\nconfig: { phase: random }', [], []],
   ['0.20.0', 'system: news', ['config.phase=random'], ['config.phase=random']],
   ['0.20.0', 'system: gossip', [], []],
+  ['0.20.0', 'system: chord', [], []],
+  ['0.20.0', 'system: chord', ['network.loss=5%'], ['config.rpcTimeout=500ms', 'network.loss=5%']],
+  ['0.20.0', 'system: chord\nvariant: described', ['network.loss=5%'], ['network.loss=5%']],
   ['0.20.0', 'system: [', [], []],
   [THIS_RELEASE, 'system: news', [], []],
   ['', 'system: news', [], []],
 ])('a run of release %j with %j and the overrides %j gets %j, also the second time', (engine, text, given, wanted) => {
-  const once = withFormerPhase(originOf(engine, text, given));
+  const once = withFormerDefaults(originOf(engine, text, given));
   expect(once.overrides).toEqual(wanted);
-  expect(withFormerPhase(once)).toEqual(once);
+  expect(withFormerDefaults(once)).toEqual(once);
+});
+
+describe('on a slow network', () => {
+  const configOf = (engine: string, text: string) =>
+    loadStoredScenario(originOf(engine, text), { file: 'a.yaml', systems }).loaded.plan.config;
+
+  test.each([
+    'system: chord, config: { routing: recursive }',
+    'system: news, variant: hardened, config: { standby: true }',
+    'system: supernode, variant: hardened',
+    'system: superpeer, variant: comparison',
+  ])('an earlier run of %s has the settings that it has on a fast one', (lines) => {
+    const textWith = (network: string) => `{ ${lines}, duration: 1s, network: { ${network} } }`;
+    const durations = (engine: string, network: string) =>
+      Object.entries(configOf(engine, textWith(network))).filter(([key]) => key.endsWith('Us'));
+    const usual = durations(THIS_RELEASE, 'latency: 1ms');
+    expect(durations(THIS_RELEASE, 'latency: 5s')).not.toEqual(usual);
+    expect(durations('0.20.0', 'latency: 5s')).toEqual(usual);
+    expect(durations('0.20.0', 'plane: { side: 5s }')).toEqual(usual);
+  });
+
+  test('only the former default is taken for the work of the migration', () => {
+    const origin = originOf('0.20.0', 'system: chord\nnetwork: { latency: 1s }');
+    const overrides = ['config.rpcTimeout=500ms', 'config.rpcTimeout=2s'];
+    expect(overrides.map((each) => isFormerDefault(each, origin))).toEqual([true, false]);
+  });
 });
 
 test.each(['supernode', 'mine'])('an earlier link to a run of %s keeps its phase', (name) => {
@@ -71,5 +100,5 @@ expect: { detection time mean: 9s }`;
   const { id, passed } = resultsOf(today);
   expect(passed).toBe(false);
   expect([earlier, rewritten].map(resultsOf)).toEqual(Array(2).fill({ id, passed: true, right: [9_000_000] }));
-  expect(withFormerPhase(earlier)).toEqual(earlier);
+  expect(withFormerDefaults(earlier)).toEqual(earlier);
 });
