@@ -87,7 +87,8 @@ const COMMANDS: readonly Command[] = [
     replaces: 'numbered',
     prints: /"valid": false/,
   },
-  // A site takes many seconds. A new project is written by the same function, after a minute of packing.
+  { line: 'new own --for study', outputs: ['own/package.json', 'own/study.yaml'], replaces: 'never' },
+  // A site takes many seconds.
   ...(isFull ? [{ line: 'web homework --build site', outputs: ['site/index.html'] }] : []),
 ];
 

@@ -4,6 +4,9 @@ const fs = require('node:fs');
 const { syncBuiltinESMExports } = require('node:module');
 const { basename, join } = require('node:path');
 
+// `new` would build the package for a minute before it writes. An empty one is written in the same way.
+if (basename(process.argv[1] ?? '') === 'package.mjs') process.exit();
+
 const folder = process.env.INIT_CWD;
 const pattern = new RegExp(fs.readFileSync(join(folder, '../pause'), 'utf8'));
 const { openSync, closeSync } = fs;
