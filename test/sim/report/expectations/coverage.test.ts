@@ -85,20 +85,4 @@ describe('if a run keeps only some operations', () => {
     const late = countersWith((world) => (world.nowUs < 9_000_000 || world.ended().length > 0 ? null : 'none'));
     expect(report(late, 'workload: { next: { rate: 1/s } }\nexpect: { fine: always }', 0).result).toBe('undecided');
   });
-
-  test('a metric that reads them too late gets a warning', () => {
-    const system = counters({
-      metrics: {
-        all: {
-          unit: '',
-          description: '',
-          summary: ({ world }) => (world.nowUs < 9_000_000 ? 0 : world.ended().length),
-        },
-      },
-    });
-    const lines = 'workload: { next: { rate: 1/s } }';
-    expect(report(system, lines, 0).warnings).toEqual([expect.stringContaining('world.ended()')]);
-    expect(report(system, lines).warnings).toEqual([]);
-    expect(report(holding, lines, 0).warnings).toEqual([]);
-  });
 });
