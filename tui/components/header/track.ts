@@ -32,14 +32,14 @@ export function drawTrack(view: ViewModel, columns: number, { omitsChurn }: { re
 const listMarks = ({ chapters, statistics }: ViewModel) => [...chapters, ...statistics.faults.badRequests];
 
 function drawMarkers(cells: Span[], view: ViewModel, omitsChurn: boolean): void {
-  const shranks = cells.map(() => 0);
+  const shownRanks = cells.map(() => 0);
   for (const marker of listMarks(view)) {
     if ((marker.kind === 'fault' && isIdleFault(marker)) || (omitsChurn && isChurnFault(marker))) continue;
     const cell = findCell(marker.timeUs, view, cells.length);
     const [glyph, style] = markerSymbol(marker);
     const rank = RANKS.indexOf(isChurnFault(marker) ? 'churn' : glyph);
-    if (rank < shranks[cell]) continue;
-    shranks[cell] = rank;
+    if (rank < shownRanks[cell]) continue;
+    shownRanks[cell] = rank;
     cells[cell] = styled(glyph, 'event' in marker && marker.event > view.events ? FAINT : style);
   }
 }
