@@ -3,7 +3,7 @@
 import type { Comparison as ComparisonData, Difference } from '../../player/compare/compare.ts';
 import type { ComparedRow } from '../../player/compare/outcomes.ts';
 import { formatTime } from '../../player/compare/summary.ts';
-import { clockText, type ViewModel } from '../../player/view/view-model.ts';
+import type { ViewModel } from '../../player/view/view-model.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import type { Ui } from '../model/ui.ts';
 import { arrangePanels } from '../screen/layout.ts';
@@ -14,6 +14,7 @@ import { pad, wrap } from '../screen/width.ts';
 import { Dialog } from './dialog.tsx';
 import { CANCEL, CLOSE, SCROLL } from './key-hints.ts';
 import { Lines } from './text.tsx';
+import { clockText } from './time-text.ts';
 
 type Names = ComparisonData['lines'];
 

@@ -5,7 +5,7 @@
  */
 import { isLostInTransit, type LogEntry } from '../../player/playback/log-entry.ts';
 import { findLossEnd, senderRows } from '../../player/view/space-time.ts';
-import { clockText, type Flight } from '../../player/view/view-model.ts';
+import type { Flight } from '../../player/view/view-model.ts';
 import type { Address } from '../../sim/index.ts';
 import { Canvas } from '../screen/canvas.ts';
 import { ACCENT, bold, FAINT, MESSAGE, MUTED, PLAIN, type Style, WARN } from '../screen/style.ts';
@@ -13,6 +13,7 @@ import type { Size, Surface } from '../screen/surface.ts';
 import { clip, clipStart, pad, widthOf } from '../screen/width.ts';
 import { entrySymbol } from './log.tsx';
 import type { PanelProps } from './panel.tsx';
+import { clockText } from './time-text.ts';
 
 export interface Lane {
   readonly address: Address;

@@ -5,7 +5,6 @@
 
 import type { Figure as FigureData, Pane } from '../../player/lesson/figure.ts';
 import { countsText, errorLine, verdictLine } from '../../player/lesson/figure-text.ts';
-import { shortDuration } from '../../player/view/view-model.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import type { Ui } from '../model/ui.ts';
 import { drawPicture } from '../picture/picture.ts';
@@ -18,6 +17,7 @@ import { wrapLessonLine } from './lesson-line.ts';
 import { Panel, type PanelProps } from './panel.tsx';
 import { drawSequence } from './sequence.ts';
 import { Drawing } from './text.tsx';
+import { shortDuration } from './time-text.ts';
 
 type Comparison = Extract<FigureData, { kind: 'comparison' }>;
 

@@ -1,7 +1,7 @@
 /** The selected node: what its last event changed, its state, its timers, and what it waits for. */
 
 import { changesBetween, listChildren, type TreeLine, tabulate, treeLines } from '../../player/view/state-tree.ts';
-import { type ProcessDetails, shortDuration, type ViewModel } from '../../player/view/view-model.ts';
+import type { ProcessDetails, ViewModel } from '../../player/view/view-model.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { isCalm, scrollOf, type Ui } from '../model/ui.ts';
@@ -12,7 +12,7 @@ import { keySpans } from './key-hints.ts';
 import { entrySymbol } from './log.tsx';
 import { Panel, type PanelProps } from './panel.tsx';
 import { Lines, TextRow } from './text.tsx';
-import { timeText } from './time-text.ts';
+import { shortDuration, timeText } from './time-text.ts';
 
 interface InspectorRow {
   readonly spans: Line;

@@ -2,9 +2,10 @@
 
 import { Player } from '../../../player/playback/player.ts';
 import { REAL_TIME } from '../../../player/playback/speed.ts';
+import { buildViewModel } from '../../../player/view/build-view-model.ts';
 import { computeStatistics } from '../../../player/view/statistics.ts';
 import { Texts } from '../../../player/view/texts.ts';
-import { buildViewModel, type ViewModel } from '../../../player/view/view-model.ts';
+import type { ViewModel } from '../../../player/view/view-model.ts';
 import type { OperationRecord, Plan } from '../../../sim/index.ts';
 import type { Scenario } from '../../../sim/scenario/load.ts';
 import { initialScreen, type Ui } from '../../../tui/model/ui.ts';
