@@ -1,5 +1,6 @@
 /** Downloads, and exports of the picture as SVG and PNG. */
 import { escapeText } from '../../../sim/base/escape.ts';
+import type { Size } from './components/zoom.ts';
 
 export function download(name: string, content: Blob): void {
   const link = document.createElement('a');
@@ -9,10 +10,8 @@ export function download(name: string, content: Blob): void {
   setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
 }
 
-interface Drawing {
+interface Drawing extends Size {
   readonly text: string;
-  readonly width: number;
-  readonly height: number;
 }
 
 /** A self-contained copy of an SVG element, with the colours and the font. */
@@ -20,9 +19,9 @@ function serializeDrawing(selector: string): Drawing | null {
   const drawing = document.querySelector<SVGSVGElement>(selector);
   if (drawing === null) return null;
   const copy = drawing.cloneNode(true) as SVGSVGElement;
-  const { width, height: own } = drawing.getBoundingClientRect();
+  const own = drawing.getBoundingClientRect();
   addMessages(drawing, copy, own);
-  const height = drawing.id === 'picture' ? addPanes(copy, width, own) : own;
+  const { width, height } = drawing.id === 'picture' ? addPanes(copy, own) : own;
   copy.setAttribute('width', String(width));
   copy.setAttribute('height', String(height));
   const style = createShape('style', {});
@@ -42,37 +41,52 @@ function readStyles(): string {
 }
 
 /** Messages in flight are on a canvas above the picture. */
-function addMessages(drawing: SVGSVGElement, copy: SVGSVGElement, height: number): void {
+function addMessages(drawing: SVGSVGElement, copy: SVGSVGElement, { width, height }: Size): void {
   const canvas = drawing.parentElement?.querySelector('canvas');
   if (canvas == null) return;
-  copy.append(createShape('image', { href: canvas.toDataURL(), width: '100%', height }));
+  copy.append(createShape('image', { href: canvas.toDataURL(), width, height }));
 }
 
-/** Adds what the page shows below or beside the picture. @returns the new height. */
-function addPanes(copy: SVGSVGElement, width: number, top: number): number {
-  let height = top;
-  const closeUp = document.querySelector('.close-up');
-  if (closeUp !== null) height = addCloseUp(copy, closeUp, height);
+/** Adds what the page shows below or beside the picture. @returns the new size. */
+function addPanes(copy: SVGSVGElement, { width, height }: Size): Size {
+  const beside = document.querySelector('.file-table.beside');
+  if (beside !== null) {
+    copy.append(copyPane(beside, width, 0));
+    const pane = measurePane(beside);
+    width += pane.width;
+    height = Math.max(height, pane.height);
+  }
+  const below = document.querySelector('.close-up, .file-table.below');
+  if (below !== null) {
+    copy.append(copyPane(below, 0, height));
+    height += measurePane(below).height;
+  }
   if (document.querySelector('.legend.exported') !== null) height = addLegend(copy, width, height);
   copy.setAttribute('viewBox', `0 0 ${width} ${height}`);
-  return height;
+  return { width, height };
 }
 
-/** Its caption and sentences are HTML, which an SVG file cannot have. @returns the new height. */
-function addCloseUp(copy: SVGSVGElement, closeUp: Element, top: number): number {
-  const { x, y, width, height } = closeUp.getBoundingClientRect();
+/** With what is scrolled out of sight. */
+function measurePane(element: Element): DOMRect {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  const { scrollLeft, scrollTop, scrollHeight } = element;
+  return new DOMRect(x - scrollLeft, y - scrollTop, width, Math.max(height, scrollHeight));
+}
+
+/** The texts of a pane are HTML, which an SVG file cannot have. */
+function copyPane(element: Element, left: number, top: number): SVGElement {
+  const { x, y, width, height } = measurePane(element);
   // Its coordinates are those of the window.
-  const pane = createShape('svg', { y: top, width, height, viewBox: `${x} ${y} ${width} ${height}` });
+  const pane = createShape('svg', { x: left, y: top, width, height, viewBox: `${x} ${y} ${width} ${height}` });
   pane.append(createShape('rect', { x, y, width, height, fill: 'var(--ground)' }));
-  for (const drawing of closeUp.querySelectorAll('svg')) {
+  for (const drawing of element.querySelectorAll('svg')) {
     const place = drawing.getBoundingClientRect();
-    const group = createShape('g', { class: 'close-up', transform: `translate(${place.x} ${place.y})` });
+    const group = createShape('g', { class: element.className, transform: `translate(${place.x} ${place.y})` });
     group.append(...drawing.cloneNode(true).childNodes);
     pane.append(group);
   }
-  for (const element of closeUp.querySelectorAll('h2, p')) pane.append(...copyWords(element));
-  copy.append(pane);
-  return top + height;
+  for (const text of element.querySelectorAll('h2, p, table')) pane.append(...copyWords(text));
+  return pane;
 }
 
 /** The element's text as SVG, with each word where the browser has put it. */
