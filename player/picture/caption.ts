@@ -11,6 +11,7 @@ export interface ResultSentence {
   readonly isClipped: boolean;
 }
 
+/** A longer result has its brief form. */
 const MAX_RESULT_LENGTH = 48;
 
 export function describeOperation(
@@ -28,9 +29,11 @@ export function describeOperation(
   const words = [nameClass(ended.class, ended), ended.kind ?? []].flat().join(': ');
   const tone = ended.judged === false ? 'quiet' : 'right';
   const verdict: RichText = [[`(${words})`, isWrong ? 'wrong' : tone]];
+  const isClipped = result.length > MAX_RESULT_LENGTH;
+  const shown = isClipped ? clipSentence(texts.brief(outcome), MAX_RESULT_LENGTH) : result;
   return {
-    text: [...request, clipSentence(result, MAX_RESULT_LENGTH), ' ', ...verdict],
-    parts: { request, verdict, isClipped: result.length > MAX_RESULT_LENGTH },
+    text: [...request, shown, ' ', ...verdict],
+    parts: { request, verdict, isClipped },
   };
 }
 
