@@ -52,7 +52,7 @@ export function translateScene(scene: ShownScene): ShownScene {
     }),
     ...(messages && { messages: messages.map((message) => ({ ...message, label: tRun(message.label) })) }),
     ...(axis && { axis: axis.map((each) => ({ ...each, label: tRun(each.label) })) }),
-    ...(facts && { facts: facts.map(translateRichText) }),
+    ...(facts && { facts: facts.map(translateFact) }),
     ...(card && { card: card.map(([name, words]) => [tRun(name), translateRichText(words)] as const) }),
     ...(scene.tables && { tables: scene.tables.map(translateTable) }),
     ...(scene.tableNote && { tableNote: translateRichText(scene.tableNote) }),
@@ -62,6 +62,12 @@ export function translateScene(scene: ShownScene): ShownScene {
     ...(bars && { bars: bars.map((bar) => ({ ...bar, text: tRun(bar.text) })) }),
     ...(table && { table: { ...table, columns: table.columns.map(tRun) } }),
   };
+}
+
+/** In a fact, `2 crashed` counts peers. Anywhere else it is about the peer with the name 2. */
+function translateFact(words: RichText): RichText {
+  const reword = (text: string) => text.replace(/^(\d+) crashed$/, 'crashed: $1');
+  return translateRichText(words.map((each) => (typeof each === 'string' ? reword(each) : [reword(each[0]), each[1]])));
 }
 
 function translateTable(table: SceneTable): SceneTable {

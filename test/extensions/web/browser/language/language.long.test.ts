@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
 import { negotiateLanguage } from '../../../../../extensions/web/browser/language/negotiate.ts';
 import { setLanguage, t, tChoice, tRun } from '../../../../../extensions/web/browser/language/t.ts';
-import { translateRichText } from '../../../../../extensions/web/browser/language/translate-state.ts';
+import { translateRichText, translateScene } from '../../../../../extensions/web/browser/language/translate-state.ts';
 import { renderHtmlFile } from '../../../../../extensions/web/page/html.ts';
 import { EMPTY_TRANSLATIONS, readTranslationFiles } from '../../../../../extensions/web/page/languages.ts';
 import type { TranslationFile } from '../../../../../extensions/web/translations/translation-file.ts';
@@ -65,6 +65,7 @@ describe('the translation files', () => {
     expect(JSON.stringify(headline)).not.toMatch(/Fault|crash/);
     // A name that is a number is no count.
     for (const several of [
+      [['32 crashed', 'wrong'], ' 17s ago.'],
       [['Fault: ', 'wrong'], '32 crashed'],
       [['Faults: ', 'wrong'], '32 crashed; 38 crashed'],
       [['Faults: ', 'wrong'], '32 crashed; 38 crashed; 42 crashed'],
@@ -73,6 +74,12 @@ describe('the translation files', () => {
       expect(JSON.stringify(translateRichText(several))).toMatch(/"wrong"/);
       expect(JSON.stringify(translateRichText(several))).not.toMatch(/fault|crash|caídos/i);
     }
+  });
+
+  it.each(shipped)('%s counts the crashed peers in the facts of a ring', (code, translations) => {
+    setLanguage(code, translations);
+    const scene = { marks: [], arrows: [], now: [], detail: [], facts: [[['2 crashed', 'quiet']]] };
+    expect(translateScene(scene as never).facts).toEqual([[['2 caídos', 'quiet']]]);
   });
 });
 
