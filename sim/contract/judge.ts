@@ -64,8 +64,6 @@ interface VerdictDefinition {
   readonly good: boolean;
   readonly noResult?: boolean;
   readonly description: string;
-  /** @internal Its name for people. Its key is a part of fingerprints and of the names of metrics. */
-  readonly label?: string;
 }
 
 /** A study mentions a fallback if it varies one of the keys whose effect the fallback `hides`. */

@@ -50,7 +50,7 @@ function classifyVerdict({ judge }: HasJudge, verdict: string): EndedClass {
 export function resultOfVerdict(system: HasJudge, verdict: string): Result {
   if (isUnjudged(system, verdict)) return { class: 'correct', kind: null, judged: false };
   const ended = classifyVerdict(system, verdict);
-  const kind = system.judge.verdicts[verdict]?.label ?? verdictName({ verdict, good: ended === 'correct' });
+  const kind = verdictName({ verdict, good: ended === 'correct' });
   return { class: ended, kind: kind === CLASS_NAMES[ended] ? null : kind };
 }
 

@@ -25,20 +25,20 @@ function verdictsIn({ operations }: Report) {
 
 const SOME = expect.any(Number);
 
-describe('operations are unserved', () => {
-  test('if no node was ever registered, because the supernodes started later', async () => {
-    const report = await reportOn('supernodes-start-late.yaml');
-    expect(verdictsIn(report)).toEqual({
-      searches: { correct: SOME, unserved: SOME },
-      'alive queries': { unserved: SOME },
-    });
-    expect(report.result).toBe('failed');
-    expect(report.warnings).toEqual([
-      expect.stringContaining('12 of 12 nodes'),
-      expect.stringContaining('No alive queries succeeded'),
-    ]);
+test('results are "unregistered", and not unserved, if the supernodes started too late to register a node', async () => {
+  const report = await reportOn('supernodes-start-late.yaml');
+  expect(verdictsIn(report)).toEqual({
+    searches: { correct: SOME, unregistered: SOME },
+    'alive queries': { unregistered: SOME },
   });
+  expect(report.result).toBe('failed');
+  expect(report.warnings).toEqual([
+    expect.stringContaining('12 of 12 nodes'),
+    expect.stringContaining('No alive queries succeeded'),
+  ]);
+});
 
+describe('operations are unserved', () => {
   test('if their peers have given up, as 14 of 18 did', async () => {
     const report = await reportOn('peers-go-dark.yaml');
     const [{ begun, unserved }] = report.operations;

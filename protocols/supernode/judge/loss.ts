@@ -12,7 +12,7 @@ export function allowsUnderLoss(
   world: SupernodeWorld,
 ): boolean {
   switch (judgement?.verdict) {
-    case 'unserved':
+    case 'unregistered':
       return true;
     case 'stale':
       // After a failover, the old supernode keeps the node's files until its next health check.

@@ -126,7 +126,7 @@ describe('a judge of searches', () => {
     expect([null, 1].map((holder) => verdictOnUnregistered(holder, 'a.txt', 'hub', world))).toEqual([
       { verdict: 'correct' },
       {
-        verdict: 'unserved',
+        verdict: 'unregistered',
         why: 'a.txt was not found: ana had it, but no hub had ever registered it',
       },
     ]);

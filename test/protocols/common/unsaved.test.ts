@@ -23,7 +23,7 @@ describe.each([
   }
 
   test.each([
-    ['addResource', 'new', 'unserved'],
+    ['addResource', 'new', 'unregistered'],
     ['removeResource', 'old', 'stale'],
   ])('counts %s from the end of its write', (change, file, bad) => {
     expect(verdicts(change, file)).toEqual(['correct', bad]);

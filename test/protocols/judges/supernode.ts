@@ -154,7 +154,7 @@ export const supernodeJudges: Judges = {
       asks: ['find', 'node-2', { resource: 'film.avi' }],
       by: 'a node that never registers',
       machines: { node: neverRegisters },
-      finds: 'unserved: film.avi was not found: node-3 had it, but no supernode had ever registered it',
+      finds: 'unregistered: film.avi was not found: node-3 had it, but no supernode had ever registered it',
     },
     {
       asks: ['find', 'node-2', { resource: 'film.avi' }],
@@ -231,7 +231,7 @@ export const supernodeJudges: Judges = {
       asks: ['alive', 'supernode-2'],
       by: 'a node that never registers',
       machines: { node: neverRegisters },
-      finds: 'unserved: leaves out live nodes that no supernode has registered: node-3',
+      finds: 'unregistered: leaves out live nodes that no supernode has registered: node-3',
     },
     {
       asks: ['evaluate', 'supernode-1'],

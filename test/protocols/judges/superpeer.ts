@@ -166,7 +166,7 @@ export const superpeerJudges: Judges = {
       asks: ['search', 'peer-1', { resource: 'film' }],
       by: 'a peer that never registers',
       machines: { peer: neverRegisters },
-      finds: 'unserved: film was not found: peer-2 had it, but no superpeer had ever registered it',
+      finds: 'unregistered: film was not found: peer-2 had it, but no superpeer had ever registered it',
     },
     {
       asks: ['search', 'peer-1', { resource: 'film' }],

@@ -13,14 +13,14 @@ test.each([
   ['chord', 'stale', 'wrong (stale)'],
   ['gossip', 'stale', 'correct (stale but allowed)'],
   ['superpeer', 'incomplete', 'no result (incomplete)'],
-  ['superpeer', 'unserved', 'wrong (unregistered)'],
+  ['superpeer', 'unregistered', 'wrong (unregistered)'],
   ['news', 'aborted', 'no result (aborted)'],
 ])('in %s, the verdict "%s" reads "%s"', (system, verdict, text) => {
   expect(formatResult(resultOfVerdict(systems.get(system), verdict))).toBe(text);
 });
 
-test('a request that no process accepted is not counted with a false "not found", although both have one key', () => {
-  const verdicts = Object.entries({ correct: 4, unserved: 5, overdue: 1 }).map(([verdict, count]) => ({
+test('a request that no process accepted is not counted with a false "not found"', () => {
+  const verdicts = Object.entries({ correct: 4, unregistered: 3, unserved: 2, overdue: 1 }).map(([verdict, count]) => ({
     verdict,
     count,
   }));

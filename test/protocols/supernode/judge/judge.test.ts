@@ -65,9 +65,9 @@ test('a node may be missing if it has left, is dead, or has lost the file', () =
   }
 });
 
-test('a live node that no supernode ever registered makes a search unserved', () => {
+test('a live node that no supernode ever registered gives a search the verdict "unregistered"', () => {
   const unregistered = run({ ...base, actions: [at(0, crash('supernode-1', 5 * SECOND)), find(20, 'node-2')] });
-  expect(unregistered.verdicts('find')).toEqual({ unserved: 1 });
+  expect(unregistered.verdicts('find')).toEqual({ unregistered: 1 });
 });
 
 describe('what the judge makes of notes', () => {

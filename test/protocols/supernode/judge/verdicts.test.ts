@@ -26,8 +26,8 @@ describe('a list of live nodes that is empty', () => {
       '{ at: 0s, crash: supernode-1 }, { at: 1s, crash: { nodes: ana, restart: after 1s } }',
     );
     const why = (names: string) => `leaves out live nodes that no supernode has registered: ${names}`;
-    expect(rate(0, ...none, 2 * SECOND - 1)).toEqual({ verdict: 'unserved', why: why('zoe') });
-    expect(rate(0, ...none, 2 * SECOND)).toEqual({ verdict: 'unserved', why: why('ana, zoe') });
+    expect(rate(0, ...none, 2 * SECOND - 1)).toEqual({ verdict: 'unregistered', why: why('zoe') });
+    expect(rate(0, ...none, 2 * SECOND)).toEqual({ verdict: 'unregistered', why: why('ana, zoe') });
   });
 });
 
@@ -80,7 +80,7 @@ test('of several findings the worst one counts', () => {
     (_, last) =>
       rate(ZOE, { kind: 'findMany', files: [] }, { kind: 'foundMany', findings: findings.slice(0, last + 1) }).verdict,
   );
-  expect(verdicts).toEqual(['correct', 'unserved', 'stale', 'false negative', 'wrong']);
+  expect(verdicts).toEqual(['correct', 'unregistered', 'stale', 'false negative', 'wrong']);
 });
 
 describe('a change of the files', () => {

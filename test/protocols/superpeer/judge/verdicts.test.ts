@@ -16,7 +16,7 @@ describe('"not found"', () => {
 
   test('is a false negative from the moment at which an index has the file', () => {
     const { rate } = moment(SECOND);
-    expect(rate(...nothing, 150 * MS - 1).verdict).toBe('unserved');
+    expect(rate(...nothing, 150 * MS - 1).verdict).toBe('unregistered');
     expect(rate(...nothing, 150 * MS)).toEqual({
       verdict: 'false negative',
       why: 'a was not found, but zoe had it all the time',
