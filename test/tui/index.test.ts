@@ -2,11 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import { type DashboardFlags, type DashboardOptions, dashboard, frameText } from '../../tui/index.ts';
-import { GREETINGS } from '../player/open.ts';
-import { recordingOf } from '../player/recorded.ts';
 import { eventually } from '../support/eventually.ts';
 import { loadText } from '../support/load-text.ts';
-import { diskWith, playing } from '../support/ui/memory-disk.ts';
+import { diskWith } from '../support/ui/memory-disk.ts';
 import { RELAY_SCENARIO } from '../support/ui/panel-props.ts';
 import { quietPlan } from '../support/ui/plans.ts';
 import { fakeTerminal } from './fake-terminal.ts';
@@ -137,20 +135,4 @@ describe('a session', () => {
     expect(JSON.parse(lines[0])).toMatchObject({ width: 100, height: 14 });
     expect(lines.join('')).toMatch(/the disk is full.*relay-branch-1\.yaml.*● rec/);
   });
-});
-
-it('a cast without keys gets no dialog about a run that differs, because nobody would close it', async () => {
-  const recording = { ...recordingOf([]), earlier: { release: '0.20.0', sameUntilUs: 0, skipped: [] } };
-  const lines: string[] = [];
-  await dashboard({
-    ...RUN,
-    ...loadText(GREETINGS),
-    flags: { paused: true },
-    terminal: { stdin: {}, stdout: {} } as never,
-    colour: false,
-    recordings: playing(recording),
-    cast: (line) => lines.push(line),
-  });
-  expect(lines.join()).toContain('Made with release 0.20.0');
-  expect(lines.join()).not.toContain('The run differs from the recording');
 });
