@@ -18,7 +18,7 @@ import { inLine } from '../../support/lines-of.ts';
 import { SCENARIO, studyWith } from './studies.ts';
 
 const STUDY = `\
-set: { duration: 25s, config.idBits: 8 }
+set: { duration: 25s, config.idBits: 8, config.rpcTimeout: 500ms }
 vary: { nodes: [4, 6], loss: { network.loss: [0%, 20%] } }
 repeat: 2
 warm-up: 5s
