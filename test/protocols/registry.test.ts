@@ -33,7 +33,7 @@ describe.each([...systems.values()])('$name', (system) => {
 
   test('names a trait for each flaw, and verdicts or properties that it breaks', () => {
     const { traits } = system.variants[system.defaultVariant];
-    const known = ['aborted', ...Object.keys(system.judge.verdicts), ...Object.keys(system.properties)];
+    const known = ['aborted', 'unserved', ...Object.keys(system.judge.verdicts), ...Object.keys(system.properties)];
     for (const [trait, { breaks }] of Object.entries(system.flaws ?? {})) {
       expect(traits).toHaveProperty(trait);
       expect(known).toEqual(expect.arrayContaining([...breaks]));
