@@ -54,7 +54,7 @@ describe('one operation fails at 20s, after the settling time', () => {
     ['during churn', { churn: { joins: '0.1/s' } }],
     ['during churn', { faults: [{ every: '7s', crash: { nodes: 3, restart: '1s' } }] }],
     ['with half of the processes down', at5s({ crash: [2, 3] })],
-    ['under the error budget', { errorBudget: '50%' }],
+    ['because an error budget applies to them', { errorBudget: '50%' }],
   ])('the pass leaves it out %s: %j', (reason, more) => {
     expect(assess({ script, ...more })).toEqual(both({ result: 'passed', leftOut: { [reason]: 1 } }));
   });
