@@ -18,6 +18,13 @@ export function minOf(numbers: readonly number[]): number {
   return numbers.reduce((min, number) => Math.min(min, number), Infinity);
 }
 
+/** The first of the largest. A value of NaN does not count. */
+export function findLargest<T>(items: readonly T[], measure: (item: T) => number): T | undefined {
+  let [largest, max]: [T | undefined, number] = [undefined, -Infinity];
+  for (const item of items) if (measure(item) > max) [largest, max] = [item, measure(item)];
+  return largest;
+}
+
 /** Like `list.push(...items)`, for any number of items. */
 export function pushAll<T>(list: T[], items: readonly T[]): void {
   for (const item of items) list.push(item);

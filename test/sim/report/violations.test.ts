@@ -138,6 +138,11 @@ describe('the command that explains', () => {
       `expect: [ open: violated ]\n${script(does('3s', 'close'))}`,
       'peerscope why a.yaml --seed 1 open',
     ],
+    [
+      'the wrong result that came first, as in the timeline',
+      script(ask('1s', '2s', 'wrong'), ask('2s', '1ms', 'wrong')),
+      'peerscope why a.yaml --seed 1 1',
+    ],
     ['nothing if all is well', script(ask('1s'), ask('1s', '1m')), null],
   ])('%s', (_, lines, command) => {
     expect(clerksReport(lines).why).toBe(command);
