@@ -1,4 +1,5 @@
 import { memoize } from '../../base/collections.ts';
+import { checkAliveArgument } from '../../contract/boundary/alive.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { InFlight, OperationRecord, ProcessView, World } from '../../contract/world.ts';
 import type { Plan } from '../../scenario/plan.ts';
@@ -11,12 +12,14 @@ export class ModelWorld implements World {
   readonly config: unknown;
   readonly system: Plan['system'];
   private readonly at: ModelState;
+  private readonly plan: Plan;
 
-  constructor(at: ModelState, { config, seed, system }: Plan, nowUs: number) {
+  constructor(at: ModelState, plan: Plan, nowUs: number) {
     this.at = at;
-    this.config = config;
-    this.seed = seed;
-    this.system = system;
+    this.plan = plan;
+    this.config = plan.config;
+    this.seed = plan.seed;
+    this.system = plan.system;
     this.nowUs = nowUs;
   }
 
@@ -36,7 +39,9 @@ export class ModelWorld implements World {
   }
 
   alive(address: Address): boolean {
-    return this.at.processes[address]?.status === 'up';
+    const process = this.at.processes[address];
+    if (process === undefined) checkAliveArgument(address, this.plan, this);
+    return process?.status === 'up';
   }
 
   reachable(): boolean {

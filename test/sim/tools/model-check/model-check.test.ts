@@ -95,3 +95,9 @@ test.each([
   const checked = await modelCheck(createCache(0, hasNoGap), { nodes: 3, expect: [{ kept: 'always' }] });
   expect([checked.result, checked.reasons]).toEqual([result, reasons]);
 });
+
+test('a property that passes a name to world.alive ends the check, as it ends a run', async () => {
+  const hasNoGap = (world) => liveProcesses(world).every(({ name }) => !world.alive(name));
+  const check = async () => modelCheck(createCache(0, hasNoGap), { nodes: 3, expect: [{ kept: 'always' }] });
+  await expect(check).rejects.toThrow('world.alive was called with "peer-0"');
+});
