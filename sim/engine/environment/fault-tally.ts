@@ -29,7 +29,7 @@ export interface FaultTally {
   lost?: { readonly from: Address; readonly to: Address; readonly message: Kinded };
 }
 
-interface Obstacle {
+export interface Obstacle {
   readonly why: string;
   /** A request has found no process to accept it, and counts as unserved. */
   readonly isUnserved?: boolean;
