@@ -30,7 +30,7 @@ const folder = temporaryFolder();
 const file = join(folder, 'small.yaml');
 writeFileSync(
   join(folder, 'ring.yaml'),
-  'system: chord\nduration: 2m\nnodes: 8\nworkload: { lookup: { rate: 5/s } }\nexpect: { ideal ring: always }\n',
+  'system: chord\nduration: 2m\nnodes: 8\nconfig: { rpcTimeout: 500ms }\nworkload: { lookup: { rate: 5/s } }\nexpect: { ideal ring: always }\n',
 );
 writeFileSync(
   file,
