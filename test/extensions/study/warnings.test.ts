@@ -28,6 +28,7 @@ test.each([
   ['members histogram', /no histogram.*single number/],
   ['maintenance rate p99', /single number/],
   ['lookups correct', /no lookups have ended/],
+  ['expectations met', /the scenario expects nothing/],
 ])('if the metric "%s" has no value in a study, a warning says why', (measure, why) => {
   expect(listWarnings(runStudy(chord, STORE, { measure }))).toEqual([expect.stringMatching(why)]);
 });
