@@ -45,13 +45,17 @@ function recurs({ us, operation }, original, other) {
   return other.result !== 'passed' && !holds;
 }
 
+/** An undecided run bears out only the weaker claim. */
+const isAsClaimed = (text, { result }) =>
+  text.includes('no longer fails') ? result !== 'failed' : result === 'passed';
+
 /** Yields the kind of each claim, its sentence, and whether a run bears it out. */
 function* follow(scenario, { subject, controls, harmless, causes, fix }) {
   const original = run(scenario);
   for (const { text, changes, expectation, measured, goodShares } of controls) {
     const quoted = expectation === original.text ? {} : { expect: [parse(expectation)] };
     const control = run({ ...applyChanges(scenario, changes), ...quoted });
-    yield ['cause', text, control.result === 'passed' && control.measured === measured];
+    yield ['cause', text, isAsClaimed(text, control) && control.measured === measured];
     if (goodShares) yield ['share', text, goodShares.join() === [original.goodShare, control.goodShare].join()];
     for (const kept of changes.length > 1 ? changes : []) {
       const others = changes.filter((each) => each !== kept);
@@ -65,7 +69,7 @@ function* follow(scenario, { subject, controls, harmless, causes, fix }) {
     Object.values(findFault(shorter, atUs))[1].for = `${forUs}us`;
     // Beside a cause it speaks of the expectation, and among the conditions of the one failure.
     const isCause = controls.some((each) => each.text === text);
-    yield ['harmless', text, isCause ? run(shorter).result === 'passed' : !recurs(subject, original, run(shorter))];
+    yield ['harmless', text, isCause ? isAsClaimed(text, run(shorter)) : !recurs(subject, original, run(shorter))];
   }
   for (const { text, faults } of causes)
     yield [
@@ -110,6 +114,15 @@ test.each(['[{ at: 10s, pause: { nodes: n1, for: 60s } }]', '[{ at: 10s, crash: 
     expect(await followAll(scenario)).toContain('cause');
   },
 );
+
+test('an expectation that is undecided without the cause is not said to hold', async () => {
+  // The pause finds its peer down, so no run of this scenario can pass.
+  const scenario = parse(`{ system: superpeer, variant: hardened, nodes: 3, duration: 40s, config: { superpeers: 2 },
+    workload: { search: { rate: 1/s, from: 15s } }, expect: [searches good: { at least: 95% }],
+    faults: [{ at: 5s, crash: { nodes: peer-2, restart: after 5s } }, { at: 7s, pause: { nodes: peer-2, for: 1s } },
+      { at: 20s, isolate: { nodes: peer-2, for: 15s } }] }`);
+  expect(await followAll(scenario)).toEqual(expect.arrayContaining(['cause', 'harmless']));
+});
 
 test.each([
   [
