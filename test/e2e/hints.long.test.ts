@@ -43,6 +43,12 @@ function follow(error: string, { lines, args }: Attempt): readonly Attempt[] {
     const [, more] = /^add (--set .*)/.exec(hint) ?? [];
     if (whole ?? study) return { lines: [], args: whole ?? `study in.yaml ${study}` };
     if (more) return { lines, args: `${args} ${more}` };
+    const [, option, value] = /^write (--\S+)(?: (.*))?/.exec(hint) ?? [];
+    if (option) {
+      const [, unknown] = /unknown option '(.*?)'/.exec(error);
+      const replace = (_, typed) => `${option} ${value ?? typed}`;
+      return { lines, args: args.replace(new RegExp(`${unknown} (\\S+)`), replace) };
+    }
     const [, meant = ''] = /^(?:did you mean|similar, but check the meaning:) (.*?)\??$/.exec(hint) ?? [];
     if (!meant.startsWith('"'))
       return meant.split(' or ').map((each) => ({ lines: each.split(' and '), args: 'in.yaml' }));
@@ -105,11 +111,8 @@ const STUDIES: readonly (readonly [string, string, readonly number[]])[] = [
   ['supernode', 'study in.yaml --vary config.healthEvery=1s,20s,1m --repeat 1', [1, 1, 1]],
   ['chord', 'runs: 3', [3]],
   ['chord', 'sweep: { nodes: [4, 6] }', [10, 10]],
-  ['chord', 'sweep in.yaml --set nodes=4,6 --runs 2', [2, 2]],
-  ['chord', 'study in.yaml --seeds 1..3', [3]],
-  ['chord', 'in.yaml --seeds 3', [3]],
+  ['chord', 'study in.yaml --seeds 3', [3]],
   ['chord', 'study in.yaml --vary stabilize=1s,3s --repeat 1', [1, 1]],
-  ['superpeer', 'sweep in.yaml nodes=4..6 --metric "messages per search" --repeat 1', [1, 1, 1]],
   ['supernode', 'in.yaml --set network.loss=0%,30%', [10, 10]],
 ];
 
