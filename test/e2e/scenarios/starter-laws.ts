@@ -70,7 +70,7 @@ export const LAWS: Readonly<Record<string, readonly Law[]>> = {
     ['nodes=20,200', 'datagrams per search', times(0.7, 1.4), 'it depends on the supernodes, not on the nodes'],
     ['config.copiesPerFile=10,1', 'datagrams per search', plus(0.5), 'fewer copies, so fewer local hits'],
     ['config.filesPerNode=2,100', 'finds latency', times(0.8, 1.25), 'the copies of a file decide, and they stay'],
-    ['config.strikes=2,1', 'false removals', plus(3), 'a live node misses k checks with probability p^k', LOSSY],
+    ['config.strikes=2,1', 'false removals', plus(3), 'a live node misses k checks with probability p^k', given({ ...LOSSY.set, 'config.healthTimeout': '1s' })],
     ['config.retries=0,2', 'hit rate', plus(0.03), 'a query fails with probability p^(retries + 1)', LOSSY],
     ['workload.find.rate=1/s,4/s', 'datagrams per search', times(0.7, 1.4), 'searches are independent'],
   ],
