@@ -17,8 +17,9 @@ export const runName = ({ about }: ViewModel): Line => [
 
 /** `chord (variant paper)  Lookups under churn`. In a narrow row, the variant is shortened, and then omitted. */
 export function fitTitle(view: ViewModel, columns: number): Line {
-  if (view.isDemonstration) return bareTitle(view);
   const { about } = view;
+  const namesSystem = formatTitle(about).toLowerCase().includes(about.system);
+  if (view.isDemonstration && namesSystem) return bareTitle(view);
   const system = styled(` ${about.system}`, bold(ACCENT));
   const variants = [` (variant ${about.variant})`, ` (${about.variant})`, ''];
   const titles = variants.map((variant) => [system, muted(`${variant}  `), strong(formatTitle(about))]);
