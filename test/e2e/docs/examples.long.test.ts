@@ -71,7 +71,8 @@ describe.each(PAGES)('%s', (name) => {
 });
 
 test('a warning is found, unless the page quotes it', async () => {
-  const { out } = await command(['docs/examples/crash.yaml', '--set', 'network.latency=300ms', '--until', '10s']);
+  const tooSlow = ['--set', 'network.latency=300ms', '--set', 'config.rpcTimeout=500ms'];
+  const { out } = await command(['docs/examples/crash.yaml', ...tooSlow, '--until', '10s']);
   expect(findUnquotedWarnings(out, '')).toContainEqual(expect.stringMatching(/^The timeout of/));
   expect(findUnquotedWarnings(out, out)).toEqual([]);
 });
