@@ -326,7 +326,7 @@ longProperty.prop([anyFaults], { numRuns: 6 })('hardened, with random faults, no
   expect(result.verdicts('search').correct).toBeGreaterThan(0);
 
   // A search has one more try: through the partner, or through the superpeer that the peer has found meanwhile.
-  const { searchDeadlineUs, requestTimeoutUs } = configOf('hardened');
+  const { searchDeadlineUs, requestTimeoutUs } = result.simulation.plan.config;
   for (const { operation: asked, outcome, startUs, endUs } of result.simulation.history) {
     if (asked.kind !== 'search' || outcome === null) continue;
     expect(endUs! - startUs).toBeLessThanOrEqual(2 * (searchDeadlineUs + requestTimeoutUs));
