@@ -30,7 +30,7 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
   readonly isOfTest?: true;
   /** @internal For a property of a test, which has no judge of its own. `check` reads it with `world.recall`. */
   readonly memory?: Fold<P, unknown>;
-  /** @internal Peerscope itself defines it, so it has none of the mistakes that a run looks for, and no checks before events. */
+  /** @internal Peerscope itself defines it, so it has none of the mistakes that a run looks for. */
   readonly isBuiltIn?: true;
   /** Only the result of an operation, or of one with these names, can violate it. Without such results it is undecided. */
   readonly aboutAnswers?: true | readonly string[];

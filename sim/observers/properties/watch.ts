@@ -49,9 +49,9 @@ export class Watch<P extends ProtocolTypes> {
     this.trueIntervals = monitor.trueIntervals.slice();
   }
 
-  /** Whether it needs a check when only time has passed. For Peerscope's own properties, that would be too slow. */
+  /** Whether it needs a check when only time has passed. */
   get followsTime(): boolean {
-    return this.property.isBuiltIn !== true && this.saved.holds === true && this.check.hasRead(TIME);
+    return this.saved.holds === true && this.check.hasRead(TIME);
   }
 
   /** Time alone can violate a property, and a check after the next event would miss it if that event undoes it. */

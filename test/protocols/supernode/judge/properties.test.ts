@@ -1,8 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { removeHolder } from '../../../../protocols/common/holder-index.ts';
+import { supernode } from '../../../../protocols/supernode/index.ts';
 import { PROPERTIES } from '../../../../protocols/supernode/judge/properties.ts';
 import type { SupernodeState } from '../../../../protocols/supernode/state.ts';
-import { SECOND } from '../../../../sim/index.ts';
+import { SECOND, Simulation } from '../../../../sim/index.ts';
+import { planFrom } from '../../../support/protocols/scenarios.ts';
 import { ANA, moment, withCorruptState, ZOE } from './fixture.ts';
 
 describe('properties', () => {
@@ -17,6 +19,21 @@ describe('properties', () => {
       message: 'supernode-1 still has ana, which died more than 11s ago',
       processes: [0, ANA],
     });
+  });
+
+  test('a run finds a late removal, although no state changes between the limit and the removal', () => {
+    const simulation = new Simulation(
+      planFrom(
+        supernode,
+        `duration: 30s, config: { supernodes: 1 }, participants: { ana: { files: [a] } },
+        faults: [{ at: 2s, crash: ana }, { at: 3s, pause: { nodes: supernode-1, for: 7s } }],
+        expect: { crashed nodes removed in time: always }`,
+      ),
+    );
+    simulation.runUntil(13 * SECOND + 1);
+    expect(simulation.judged).toMatchObject({ ghosts: [{ sinceUs: 2 * SECOND }] });
+    simulation.run();
+    expect(simulation.watches[0].firstViolation?.violation.message).toContain('died more than 11s ago');
   });
 
   test('a node that dies with two registrations is dead in both indexes, until each removes it', () => {
