@@ -180,6 +180,25 @@ describe('in the five systems', () => {
     expect(times).toEqual([expect.toSatisfy((seconds) => seconds >= 0.01 && seconds < 0.2)]);
   });
 
+  test.each([
+    ['chord', 'n2', 'upload'],
+    ['gossip', 'n2', 'addFile'],
+    ['news', 'commission1', 'publish'],
+    ['supernode', 'supernode-1', 'addResource'],
+    ['superpeer', 'superpeer-1', 'addResource'],
+  ])('the recoveries in %s are those that a check after each change finds', (name, who, write) => {
+    const system = systems.get(name);
+    const untuned = (all) =>
+      Object.fromEntries(Object.entries(all).map(([key, { touchedBy, ...rest }]) => [key, rest]));
+    const { properties, transientProperties } = system;
+    const twin = { ...system, properties: untuned(properties), transientProperties: untuned(transientProperties) };
+    const text = `{ system: ${name}, nodes: 6, duration: 70s, workload: { ${write}: { rate: 1/s, until: 20s } },
+      faults: [{ at: 5s, isolate: { nodes: ${who}, for: 15s } }, { at: 40s, crash: { nodes: ${who}, restart: after 8s } }] }`;
+    const { recoveries } = report(text, twin);
+    expect(recoveries).not.toEqual([]);
+    expect(report(text).recoveries).toEqual(recoveries);
+  });
+
   // A peer that leaves first notifies its neighbours, so the ring is still ideal when the leave begins.
   test.each([
     ['join: 1', 8],
