@@ -38,7 +38,8 @@ export const degrade = defineFault({
     .meta({ id: 'degrade', description: 'Links become slower, or lose or duplicate packets. Default: all links.' }),
   label({ from, to, bothWays, forUs, ...harm }) {
     const ends = `${selectorText(from)} ${bothWays ? 'and' : 'to'} ${selectorText(to)}`;
-    return `degrade ${ends}${harmText(harm)}${forText(forUs)}`;
+    const isEverywhere = [from, to].every((side) => selectorText(side) === selectorText(ALL));
+    return `degrade ${isEverywhere ? 'all links' : ends}${harmText(harm)}${forText(forUs)}`;
   },
   entry({ from, to, bothWays, extraLatency, loss, duplicate, bandwidth, forUs }) {
     const [one, other] = [selectorEntry(from), selectorEntry(to)];

@@ -67,7 +67,7 @@ describe('faults', () => {
     [
       'degrade: { loss: 20%, for: 1m }',
       { ...degrade, loss: 0.2, forUs: MINUTE },
-      'degrade all and all with 20% loss for 1m',
+      'degrade all links with 20% loss for 1m',
     ],
     [
       'degrade: { nodes: n1, latency: { uniform: [ 0, 1s ] } }',
