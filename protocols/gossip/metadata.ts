@@ -59,8 +59,9 @@ export function stampText(stamp: Stamp, nameOf: NameOf): string {
   return `version ${versionText(stamp)} of ${nameOf(stamp.origin)}`;
 }
 
-/** `7`, or `2.7` with an incarnation. */
+/** `7`, or `2.7` with an incarnation; `none` before the first one. */
 export function versionText({ incarnation, version }: Rank): string {
+  if (version === UNPUBLISHED) return 'none';
   return `${incarnation === 0 ? '' : `${incarnation}.`}${version}`;
 }
 

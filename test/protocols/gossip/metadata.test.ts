@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isNewer, isSame, sameNames } from '../../../protocols/gossip/metadata.ts';
+import { isNewer, isSame, sameNames, versionText } from '../../../protocols/gossip/metadata.ts';
 import { fc, test as property } from '../../support/property.ts';
 
 describe('the order of versions', () => {
@@ -28,3 +28,11 @@ property.prop([fc.array(fc.string(), { maxLength: 3 }), fc.array(fc.string(), { 
     expect(sameNames(a, [...a])).toBe(true);
   },
 );
+
+test.each([
+  [{ incarnation: 0, version: 7 }, '7'],
+  [{ incarnation: 2, version: 0 }, '2.0'],
+  [{ incarnation: 1, version: -1 }, 'none'],
+])('the version %o is written as %s', (rank, text) => {
+  expect(versionText(rank)).toBe(text);
+});
