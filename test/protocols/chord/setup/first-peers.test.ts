@@ -57,7 +57,7 @@ describe.each([
   ['described', 1, 5],
   ['paper', 1, 90],
   ['correct', 4, 90],
-])('a staggered start, %s', (variant, founders, settleSeconds) => {
+])('a staggered start, %s', (variant, firstPeers, settleSeconds) => {
   test('peers join one by one and end in an ideal ring', () => {
     const nodes = 12;
     const settings = { idBits: 10, successors: 3, start: 'staggered', joinEvery: '4s' };
@@ -72,10 +72,10 @@ describe.each([
       { freeze: true },
     );
     const count = () => processes(simulation).filter(({ state }) => state.phase === 'member').length;
-    expect(count()).toBe(founders);
-    simulation.runUntil((nodes - founders) * 4 * SECOND - 1);
+    expect(count()).toBe(firstPeers);
+    simulation.runUntil((nodes - firstPeers) * 4 * SECOND - 1);
     expect(count()).toBe(nodes - 1);
-    simulation.runUntil(((nodes - founders) * 4 + settleSeconds) * SECOND);
+    simulation.runUntil(((nodes - firstPeers) * 4 + settleSeconds) * SECOND);
     expect(count()).toBe(nodes);
     const { world, judged } = simulation;
     expect(chord.properties['ideal ring'].check(world, judged as never)).toBe(null);
