@@ -25,6 +25,8 @@ type PlaceStops = (branch: Recording, plan: Plan) => Recording;
 interface Agreement {
   readonly event: number;
   readonly us: number;
+  /** It is earlier than `us` if only a property differs. */
+  readonly sameUntilUs: number;
 }
 
 /**
@@ -45,7 +47,7 @@ export function withTodaysRun(stored: Recording, plan: Plan, placeStops: PlaceSt
   const isCut = explainRecordedOnly(recorded) !== null;
   const earlier: EarlierRun = {
     release: stored.engine,
-    sameUntilUs: Math.min(...agreements.map((each) => each?.us ?? Infinity)),
+    sameUntilUs: Math.min(...agreements.map((each) => each?.sameUntilUs ?? Infinity)),
     skipped: [],
     ...(isCut && { endedUs: stored.ended.us }),
   };
@@ -82,14 +84,16 @@ function findAgreement(recording: Recording, plan: Plan): Agreement | null {
     replay = new Replay(recording, plan);
   } catch (error) {
     // Already the start of a process has no recorded output.
-    if (error instanceof ProgramError && explainRecordedOnly(plan) !== null) return { event: 0, us: 0 };
+    if (error instanceof ProgramError && explainRecordedOnly(plan) !== null) return { event: 0, us: 0, sameUntilUs: 0 };
     throw error;
   }
   replay.play();
   if (replay.divergence === null) return null;
   // The event that shows another result or violation is itself as recorded.
   const event = Math.min(replay.divergence.agreed, Math.max(0, replay.divergence.differs - 1));
-  return { event, us: playUntil(recording, plan, event).nowUs };
+  const us = playUntil(recording, plan, event).nowUs;
+  // A run that is cut plays until `us`, and its notice says so.
+  return { event, us, sameUntilUs: explainRecordedOnly(plan) === null ? Math.min(us, replay.propertyDiffersUs) : us };
 }
 
 function playUntil(recording: Recording, plan: Plan, event: number): Simulation {
@@ -126,7 +130,8 @@ function withoutStaleChanges(recording: Recording, plan: Plan, agreed: Agreement
 }
 
 /** What real processes or missing code did cannot be computed, so the run ends where it stops to fit. */
-function cutAt(recording: Recording, agreed: Agreement, skipped: Set<string>): Recording {
+function cutAt(recording: Recording, { event, us }: Agreement, skipped: Set<string>): Recording {
+  const agreed = { event, us };
   const move = (each: RecordedEntry) => ({ ...(each.kind === 'injection' ? skip(each, skipped) : each), ...agreed });
   const moments = recording.moments.map((each) => (each.event > agreed.event ? move(each) : each));
   return { ...recording, moments, ended: { ...recording.ended, ...agreed, how: 'stopped' } };

@@ -2,7 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { systems as builtInSystems } from '../../../protocols/registry.ts';
 import { withTodaysRun } from '../../../sim/migrations/todays-run.ts';
+import { recordRun } from '../../../sim/recording/recorder.ts';
 import { Replay } from '../../../sim/recording/replay.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
@@ -31,6 +33,21 @@ test('an earlier recording whose run is the same stays as it is', () => {
 test('a recording of this release stays as it is, so that its replay shows the difference', () => {
   const differing = withScenario(TODAYS, OTHER.scenario.text);
   expect(open(differing).opened).toBe(differing);
+});
+
+test.each([
+  ['begins later', { us: 4_000_000 }, 1_500_000],
+  ['begins earlier', { us: 1_000_000 }, 1_000_000],
+  ['ends', { us: 1_500_000, untilUs: 2_500_000 }, 2_500_000],
+])('a run with the same events differs from where a recorded violation %s', (_, violation, sameUntilUs) => {
+  const scenario = `{ system: chord, nodes: 3, duration: 5s, config: { maintenance: off }, workload: { lookup: 9/s },
+    faults: { at: 1500ms, crash: n1 }, expect: { ideal ring: violated } }`;
+  const { plan } = loadScenario(scenario, { file: 'a.yaml', systems: builtInSystems });
+  const origin = { engine: '0.20.0', scenario: { file: 'a.yaml', text: scenario }, seed: null, overrides: [] };
+  const todays = recordRun(plan, origin, [], { event: Infinity, us: plan.durationUs }, 'complete');
+  const observed = { ...todays.ended.observed, violations: { 'ideal ring': violation } };
+  const opened = withTodaysRun({ ...todays, ended: { ...todays.ended, observed } }, plan, (branch) => branch);
+  expect(opened.earlier.sameUntilUs).toBe(sameUntilUs);
 });
 
 describe('an earlier recording whose run differs', () => {
