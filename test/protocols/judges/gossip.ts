@@ -80,13 +80,13 @@ export const gossipJudges: Judges = {
       by: 'a peer that deletes no expired metadata',
       machines: neglecting('expire'),
       parts: oneDies,
-      finds: '2m33.536s: n0 holds version 1.3 of n3, which died 2m39.837s ago',
+      finds: '2m33.446s: n0 holds version 1.3 of n3, which died 2m39.837s ago',
     },
     'no zombie': {
       by: 'a peer that deletes no expired metadata',
       machines: neglecting('expire'),
       parts: oneDies,
-      finds: '1m29.207s: n0 holds version 1.3 of n3, which was made more than 1m10s ago',
+      finds: '1m29.157s: n0 holds version 1.3 of n3, which was made more than 1m10s ago',
     },
     'restarts heard': {
       by: 'a peer that forgets how often it has started',
@@ -98,7 +98,7 @@ export const gossipJudges: Judges = {
         settings: { expiry: 'never' },
         actions: [at(90 * SECOND, crash('n1', 5 * SECOND))],
       },
-      finds: '2m47.536s: n0 holds version 1.17 of n1, which is from before its restart',
+      finds: '2m47.446s: n0 holds version 1.17 of n1, which is from before its restart',
     },
     'no flicker': {
       by: 'a peer that keeps no death certificates',
@@ -138,7 +138,7 @@ export const gossipJudges: Judges = {
       by: 'a peer that suspects no other',
       machines: neglecting('suspect'),
       parts: { ...oneDies, settings: { expiry: 'never' } },
-      finds: '1m58.507s: n0 trusts n3, which is dead',
+      finds: '1m58.446s: n0 trusts n3, which is dead',
     },
     'files survive restarts': {
       by: 'a peer that saves nothing',

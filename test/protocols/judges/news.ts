@@ -218,7 +218,7 @@ export const newsJudges: Judges = {
       by: 'an agent that never checks the health of commissions',
       machines: { agent: careless },
       parts: { actions: commissionDies },
-      finds: '40s: politics had no live service for too long',
+      finds: '18s: politics had no live service for too long',
     },
     'no operation fails needlessly': {
       by: 'a client that never asks the agent for another commission',

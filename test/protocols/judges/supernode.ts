@@ -83,7 +83,7 @@ export const supernodeJudges: Judges = {
       by: 'a supernode that does not count missed checks',
       machines: { supernode: ignoring(supernode, ({ kind }) => kind === 'failure') },
       parts: oneCrashes,
-      finds: '35.1s: supernode-1 still has node-1, which died more than 11s ago',
+      finds: '35s: supernode-1 still has node-1, which died more than 11s ago',
     },
     'live nodes kept': {
       by: 'a supernode that takes answers to its checks for missed ones',

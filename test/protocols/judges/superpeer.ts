@@ -104,7 +104,7 @@ export const superpeerJudges: Judges = {
       by: 'a peer that does not notice the end of its superpeer',
       machines: { peer: ignoresLoss },
       parts: superpeerDies,
-      finds: '54.15s: peers that were not registered again within 34s: peer-3, peer-7',
+      finds: '54.05s: peers that were not registered again within 34s: peer-3, peer-7',
     },
     'every live peer registered': {
       by: 'a peer that does not notice the end of its superpeer',
