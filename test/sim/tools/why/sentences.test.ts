@@ -1,10 +1,12 @@
 /** The words for one step, one cause and one fix. */
 import { describe, expect, test } from 'vitest';
+import { gossip } from '../../../../protocols/gossip/index.ts';
 import { formatDuration, type Plan, Simulation } from '../../../../sim/index.ts';
 import { CauseSearch } from '../../../../sim/tools/why/causes.ts';
 import { causeSentence, noCauseSentence } from '../../../../sim/tools/why/conditions.ts';
 import { openingSentences, sentence } from '../../../../sim/tools/why/sentences.ts';
 import { inLine } from '../../../support/lines-of.ts';
+import { planFrom } from '../../../support/protocols/scenarios.ts';
 import { ask, clerksPlan, script } from '../../../support/systems/clerks.ts';
 import { planWith, runnerFor } from './relays.ts';
 
@@ -88,4 +90,23 @@ test.each([
   run.runUntil(2_000_000);
   const question = { kind: 'property', name: 'closed', state: 'violated', us: run.nowUs, event: run.events } as const;
   expect(openingSentences(question, run).reason.sentences).toEqual(sentences);
+});
+
+test('a time limit that passes just before an unrelated result does not get the reason of that result', () => {
+  // Only n2 reaches n1, and its one list becomes too old. Then n1 is asked for the files of n0.
+  const run = new Simulation(
+    planFrom(
+      gossip,
+      `variant: described, nodes: 3, duration: 20s, config: { updates: once, strategy: push, maxAge: 8s },
+      faults: [{ at: 0s, isolate: n0 }], script: { at: 13000002us, filesOf: { node: n1, peer: n0 } },
+      expect: { no stale names: always }`,
+    ),
+  );
+  run.runUntil(13_000_002);
+  const [{ firstViolation }] = run.watches;
+  const [record] = run.history;
+  expect(firstViolation.timeUs).toBe(record.endUs);
+  expect(openingSentences({ kind: 'answer', record }, run).reason.sentences).not.toEqual([]);
+  const question = { kind: 'property', name: 'no stale names', state: 'violated', us: record.endUs } as const;
+  expect(openingSentences(question, run).reason.sentences).toEqual([]);
 });
