@@ -93,7 +93,27 @@ test('an incomplete action is a mistake of the author', async () => {
 });
 
 test.each([
-  ['replay a.recording', 'a.yaml:4:13', ''],
+  ['a.yaml:4:13', ''],
+  ['a.recording:8:15', inline(`${FEW}title: Peer #1`)],
+])('a draft whose title is cut at %s plays, and shows the quoted form', async (location, more) => {
+  writeDraft(`${FEW}title: Peer #1\n`, undefined, more);
+  const { code, err } = await run('replay a.recording');
+  expect(code).toBe(0);
+  expect(err).toMatch(new RegExp(`warning: ${location}: .*"Peer #1"`, 's'));
+});
+
+test.each([
+  ['a name that is cut', 'script:\n- at: 1s\n  upload:\n    node: n1\n    file: Track #1.mp3\n', '"Track #1.mp3"'],
+  ['a title that is a list', 'title: [Peer]\n', 'a list'],
+])('a draft with %s is refused', async (_, entry, shown) => {
+  writeDraft(`system: chord\nnodes: 3\nduration: 3s\n${entry}`);
+  const { code, err } = await sim(['replay', 'a.recording'], { env, systems: shipped });
+  expect(code).toBe(2);
+  expect(err).toContain(shown);
+});
+
+test.each([
+  ['replay --rewrite a.recording', 'a.yaml:4:13', ''],
   ['replay --rewrite a.recording', 'a.recording:8:15', inline(`${FEW}title: Peer #1`)],
   ['a.yaml', 'a.yaml:4:13', ''],
 ])('%s refuses a title that is cut, at %s', async (command, location, more) => {
