@@ -51,7 +51,7 @@ export class Watch<P extends ProtocolTypes> {
 
   /** Whether it needs a check when only time has passed. */
   get followsTime(): boolean {
-    return this.saved.holds === true && this.check.hasRead(TIME);
+    return this.check.hasRead(TIME) && this.saved.holds === true;
   }
 
   /** Time alone can violate a property, and a check after the next event would miss it if that event undoes it. */

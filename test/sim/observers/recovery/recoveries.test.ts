@@ -2,7 +2,7 @@
  * The record of recoveries against a plain scan. The system is a failure detector with a replicated
  * counter, so writes and random losses violate its properties too.
  */
-import { describe, expect } from 'vitest';
+import { describe, expect, vi } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
 import { allProcesses, Simulation } from '../../../../sim/index.ts';
 import { defineMachine, defineOperations, defineSystem, eachLive } from '../../../../sim/protocol.ts';
@@ -188,15 +188,26 @@ describe('in the five systems', () => {
     ['superpeer', 'superpeer-1', 'addResource'],
   ])('the recoveries in %s are those that a check after each change finds', (name, who, write) => {
     const system = systems.get(name);
-    const untuned = (all) =>
-      Object.fromEntries(Object.entries(all).map(([key, { touchedBy, ...rest }]) => [key, rest]));
-    const { properties, transientProperties } = system;
-    const twin = { ...system, properties: untuned(properties), transientProperties: untuned(transientProperties) };
+    // No check of a user's system is skipped.
+    const twin = { ...system, isBuiltIn: false };
     const text = `{ system: ${name}, nodes: 6, duration: 70s, workload: { ${write}: { rate: 1/s, until: 20s } },
       faults: [{ at: 5s, isolate: { nodes: ${who}, for: 15s } }, { at: 40s, crash: { nodes: ${who}, restart: after 8s } }] }`;
     const { recoveries } = report(text, twin);
     expect(recoveries).not.toEqual([]);
     expect(report(text).recoveries).toEqual(recoveries);
+  });
+
+  test('a damage that lasts is not checked again while nothing changes', () => {
+    const chord = systems.get('chord');
+    const ideal = chord.properties['ideal ring'];
+    const countChecks = (duration) => {
+      const check = vi.fn(ideal.check);
+      const counted = { ...chord, properties: { ...chord.properties, 'ideal ring': { ...ideal, check } } };
+      const text = `{ system: chord, variant: paper, nodes: 6, duration: ${duration}, faults: { at: 5s, isolate: n2 } }`;
+      expect(report(text, counted).recoveries).toMatchObject([{ recoveredUs: null }]);
+      return check.mock.calls.length;
+    };
+    expect(countChecks('10m')).toBeLessThan(2 * countChecks('100s'));
   });
 
   // A peer that leaves first notifies its neighbours, so the ring is still ideal when the leave begins.
