@@ -12,6 +12,8 @@ export interface Guess {
   /** The flag without its dashes. */
   readonly name: string;
   readonly value: string | undefined;
+  /** Another command has this flag, so it is no typo: `--junit` is not `unit`. */
+  readonly isKnownElsewhere?: boolean;
 }
 
 export interface CommandLine {
@@ -38,7 +40,7 @@ export function isTypo(name: string, flags: readonly string[]): boolean {
 
 /** @param checksValue whether to try the value in the scenario. */
 export async function findSetting(
-  { name, value = 'true' }: Guess,
+  { name, value = 'true', isKnownElsewhere }: Guess,
   { scenario, set, flags }: CommandLine,
   context: LoadContext,
   checksValue = true,
@@ -59,6 +61,7 @@ export async function findSetting(
     .map((path) => ({ path, score: scorePath(name, path) }))
     .filter(({ path, score }) => score >= (path.length > 2 || isFlagTypo ? MISSPELT : SYNONYM))
     .filter(({ path, score }) => score === SAME || !isFlagTypo || !flags.includes(path[path.length - 1]))
+    .filter(({ score }) => score !== MISSPELT || !isKnownElsewhere)
     .sort((a, b) => b.score - a.score || a.path.length - b.path.length)
     .at(0);
   if (best === undefined) return null;
