@@ -1,4 +1,5 @@
 /** The boundary during one run or model check. */
+import type { Symptom } from '../advice.ts';
 import { ContractViolationError } from '../contract-violation.ts';
 import { listHostedCode } from '../hosting.ts';
 import { isStrict } from '../strictness.ts';
@@ -7,15 +8,21 @@ import { withoutHostRandom } from './host-random.ts';
 import type { RunKey } from './warning-log.ts';
 
 interface GuardedPlan {
-  readonly system: Pick<System, 'roles' | 'warningLog' | 'faultyPart'>;
+  readonly system: Pick<System, 'roles' | 'warningLog' | 'faultyParts'>;
   readonly strict: boolean | undefined;
 }
 
 /** @throws ContractViolationError in a strict run, if a part that decides the run has the wrong form. */
 export function checkParts(plan: GuardedPlan): void {
-  const { faultyPart, warningLog } = plan.system;
-  if (faultyPart !== undefined && isStrict(plan))
-    throw new ContractViolationError('valid results', faultyPart).at(warningLog?.orDefinition([]) ?? []);
+  const { faultyParts, warningLog } = plan.system;
+  const vital = faultyParts?.find(({ changesRun }) => changesRun);
+  if (vital !== undefined && isStrict(plan))
+    throw new ContractViolationError('valid results', vital.message).at(warningLog?.orDefinition([]) ?? []);
+}
+
+/** What the boundary has found wrong in the system's parts, and in its code during this run. */
+export function listSystemMistakes({ system }: GuardedPlan, run: RunKey): readonly Symptom[] {
+  return system.warningLog?.list(run, system.faultyParts ?? []) ?? [];
 }
 
 /** The mistakes that the system's code makes during `work` belong to this run. */

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { systems as builtIn, systemsIn } from '../../../protocols/registry.ts';
+import { listSystemMistakes } from '../../../sim/contract/boundary/run.ts';
 import { allProcesses } from '../../../sim/contract/helpers.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { reportOf } from '../../../sim/report/report.ts';
@@ -33,7 +34,7 @@ function listMistakes(file: string, systems) {
     plan.system.scene?.(world, run.judged, { ...focus, shown: allProcesses(world) });
   }
   reportOf(run, { title: file, file, overrides: [] });
-  return plan.system.warningLog.list(world).map(({ evidence }) => `${file}: ${evidence}`);
+  return listSystemMistakes(plan, world).map(({ evidence }) => `${file}: ${evidence}`);
 }
 
 test.each(modules)('the scenarios beside %s', async (module) => {

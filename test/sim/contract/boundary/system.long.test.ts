@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { defineMachine, defineSystem, z } from '../../../../lib/protocol.ts';
 import { chord } from '../../../../lib/systems.ts';
+import { listSystemMistakes } from '../../../../sim/contract/boundary/run.ts';
 import { planOf, Simulation } from '../../../../sim/index.ts';
 import { createParts, planFor, play, withMistake } from './pingers.ts';
 
@@ -31,6 +32,14 @@ test('the valid system has no mistake, and its plans have the system itself', ()
   expect(valid).toMatchObject({ mistakes: [], report: { breakdown: null } });
   const system = defineSystem(createParts());
   expect(planFor(system).system).toBe(system);
+});
+
+test('a faulty part of a copy is no mistake of the original, or of another copy', () => {
+  const original = defineSystem(createParts());
+  const [untitled, numbered] = [null, 5].map((value) => ({ ...original, title: [value] }));
+  expect(play(untitled).mistakes).toEqual([expect.stringMatching(/^title is \[null\]/)]);
+  expect(play(numbered).mistakes).toEqual([expect.stringMatching(/^title is \[5\]/)]);
+  expect(play(original).mistakes).toEqual([]);
 });
 
 const ONLY_SHOWS = /^(warnings|metrics|describe|judge\.stretch)|timeLimit|whyUntested/;
@@ -195,7 +204,7 @@ describe('a gauge that fails late', () => {
     play(system);
     const short = new Simulation(planFor(system));
     short.runUntil(1e6);
-    expect(system.warningLog.list(short.world)).toEqual([]);
+    expect(listSystemMistakes(short.plan, short.world)).toEqual([]);
   });
 });
 
