@@ -42,7 +42,9 @@ export function hasRest(selector: Selector): boolean {
 }
 
 const NAME = /^(?!(?:all|any|rest) )[\p{L}\p{N}_][\p{L}\p{M}\p{N}_.:-]*(?: [\p{L}\p{M}\p{N}_.:-]+)*$/u;
-const ANY = /^any(?: +(?:(\d{1,9})|(\d{1,3}(?:\.\d{1,6})?) ?%))?(?: +of +(?!any )(\S.*))?$/;
+const ANY = /^any(?: +(?:(\d{1,9})|(\d{1,3}(?:\.\d{1,6})?) ?%))?(?: +of +(?!any )(\S.*)| +(\p{L}\S*))?$/u;
+/** Without `of`, these words are no names. `selectorHint` says what to write for `any three`. */
+const NOT_A_POOL = /^(?:one|two|three|half|of|random|nodes|process|processes)$/;
 
 /** Parses one term of a selector, or returns null. A number may be the name of a process. */
 export function parseSelectorTerm(text: string): SelectorTerm | null {
@@ -55,14 +57,14 @@ export function parseSelectorTerm(text: string): SelectorTerm | null {
   return parseAny(text) ?? (NAME.test(text) ? { kind: 'name', name: text } : null);
 }
 
-/** `any`, `any 3`, `any 30%`, `any 2 of superpeer`; null for every other value. */
+/** `any`, `any 3`, `any 30%`, `any 2 of superpeer`, `any superpeer`; null for every other value. */
 export function parseAny(value: unknown): AnyTerm | null {
   const parts = typeof value === 'string' ? ANY.exec(value) : null;
   if (parts === null) return null;
-  const [, count = '1', percent, pool = 'all'] = parts;
-  if (count === '0' || Number(percent) > 100) return null;
+  const [, count = '1', percent, name, word = 'all'] = parts;
+  if (count === '0' || Number(percent) > 100 || NOT_A_POOL.test(word)) return null;
   const term: AnyTerm = { kind: 'any', count: Number(percent ?? count), ...(percent && { isPercent: true }) };
-  const of = parseSelectorTerm(pool);
+  const of = parseSelectorTerm(name ?? word);
   if (of?.kind === 'all') return term;
   return of?.kind === 'name' || of?.kind === 'range' ? { ...term, of } : null;
 }

@@ -7,6 +7,9 @@ test.each([
   ['any of Ana María', 'any 1 of Ana María'],
   ['any 10% of 0 - 9', 'any 10% of 0-9'],
   ['any 2 of all', 'any 2'],
+  ['any supernode', 'any 1 of supernode'],
+  ['any 30% peer', 'any 30% of peer'],
+  ['any three', null],
   ...['any 101%', 'any 1.5', 'any 0 of a', 'any 2 of', 'any 2 of rest', 'any 2 of any'].map((text) => [text, null]),
 ])('%s is %s', (text, written) => {
   const term = parseSelectorTerm(text);
@@ -19,6 +22,7 @@ test.each([
   [crash('30%'), 'did you mean "any 30%"?'],
   [crash('10% of riders'), 'did you mean "any 10% of riders"?'],
   [crash('half of the riders'), 'did you mean "any 50% of riders"?'],
+  [crash('any clients'), 'did you mean "client"?'],
   [crash('2 agents'), 'did you mean "any 2 of agent"?'],
   [crash('[ 0, any 2 of ridres ]'), /4:31.*did you mean "riders".*a group \(riders\)/s],
   [crash('any 120%'), 'at most 100%'],
