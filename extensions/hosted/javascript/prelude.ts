@@ -14,8 +14,21 @@ export const isBundled = basename(import.meta.url) !== 'prelude.ts';
 let text: string | undefined;
 
 export function readPrelude(): string {
-  text ??= isBundled ? readFileSync(new URL('./prelude.js', import.meta.url), 'utf8') : buildPrelude();
+  text ??= withOneChunkReads(
+    isBundled ? readFileSync(new URL('./prelude.js', import.meta.url), 'utf8') : buildPrelude(),
+  );
   return text;
+}
+
+/**
+ * In Node 26, `read()` gives the first chunk of bytes, where the package readable-stream joins all
+ * chunks unless the stream flows. A private function decides that, so no wrapper can change it.
+ */
+function withOneChunkReads(prelude: string): string {
+  return prelude.replace(
+    'if(state.flowing&&state.length)return state.buffer.first().length',
+    'if((state.flowing||!state.decoder)&&state.length)return state.buffer.first().length',
+  );
 }
 
 function buildPrelude(): string {

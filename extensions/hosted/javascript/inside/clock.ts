@@ -1,6 +1,7 @@
 /** The clocks of a process. Code takes no time, and the time zone is UTC. */
 /// <reference lib="esnext.temporal" />
 import { randomInt } from './random.ts';
+import { makeRefusals } from './refusals.ts';
 
 /** What `Date` shows when a run starts: 1 January 2025. */
 const EPOCH_MS = Date.UTC(2025, 0, 1);
@@ -39,6 +40,18 @@ export const performance = {
   measure() {},
   clearMarks() {},
   clearMeasures() {},
+  markResourceTiming() {},
+  clearResourceTimings() {},
+  setResourceTimingBufferSize() {},
+  onresourcetimingbufferfull: null,
+  // Code takes no time, so the loop is always idle.
+  eventLoopUtilization: () => ({ idle: 0, active: 0, utilization: 0 }),
+  nodeTiming: { name: 'node', entryType: 'node', startTime: 0 },
+  toJSON() {
+    return { nodeTiming: this.nodeTiming, timeOrigin: this.timeOrigin };
+  },
+  ...makeRefusals('performance', 'getEntries getEntriesByName getEntriesByType timerify'),
+  ...makeRefusals('performance', 'addEventListener dispatchEvent removeEventListener'),
 };
 
 const readNs = () => bootNs + Math.round(readUptimeUs() * 1000);

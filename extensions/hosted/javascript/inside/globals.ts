@@ -7,7 +7,7 @@ import { tick } from './guard.ts';
 import { fixLocale } from './locale.ts';
 import { Buffer } from './node/buffer.ts';
 import { webcrypto } from './node/crypto.ts';
-import { requireBuiltin } from './node/index.ts';
+import { getBuiltinModule, requireBuiltin } from './node/index.ts';
 import { process } from './node/process.ts';
 import { outside } from './outside.ts';
 import { random } from './random.ts';
@@ -54,6 +54,7 @@ export function installGlobals(): void {
   trackRejections();
   makeWebAssemblySynchronous();
   Math.random = random;
+  Object.assign(process, { getBuiltinModule });
   Object.assign(Atomics, { wait: makeRefusal('Atomics.wait'), waitAsync: makeRefusal('Atomics.waitAsync') });
   Object.defineProperty(globalThis, '$tick', { value: tick });
   for (const name of ['URL', 'URLSearchParams']) defineLazyGlobal(name, () => Reflect.get(requireBuiltin('url'), name));

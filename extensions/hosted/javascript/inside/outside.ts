@@ -21,6 +21,7 @@ interface RealModules {
   crypto: typeof import('node:crypto');
   events: typeof import('node:events');
   fs: typeof import('node:fs');
+  module: typeof import('node:module');
   net: typeof import('node:net');
   path: typeof import('node:path');
   string_decoder: typeof import('node:string_decoder');

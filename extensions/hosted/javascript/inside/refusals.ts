@@ -72,15 +72,20 @@ export function makeRefusal(name: string): () => never {
   };
 }
 
+/** Members of `owner` that refuse. @param names separated by white space. */
+export function makeRefusals(owner: string, names: string): Record<string, () => never> {
+  return Object.fromEntries(names.split(/\s+/).map((name) => [name, makeRefusal(`${owner}.${name}`)]));
+}
+
 /** Our part of a module of Node. Its other functions refuse, and its constants are copied. */
 export function withRefusals<Own extends object>(name: string, own: Own, original = outside.getBuiltin(name)): Own {
-  const members = own as Record<string, unknown>;
-  for (const [key, { value, get, enumerable }] of Object.entries(Object.getOwnPropertyDescriptors(original ?? {}))) {
-    if (!enumerable || key in own) continue;
+  for (const [key, descriptor] of Object.entries(Object.getOwnPropertyDescriptors(original ?? {}))) {
+    if (key in own) continue;
     // A getter of the real Node might load more, or print a warning.
-    const isCode = get !== undefined || typeof value === 'function';
-    if (isCode) members[key] = makeRefusal(`${name}.${key}`);
-    else if (/^([A-Z_]+|constants)$/.test(key)) members[key] = JSON.parse(JSON.stringify(value) ?? 'null');
+    const isCode = descriptor.get !== undefined || typeof descriptor.value === 'function';
+    if (!isCode && !/^([A-Z]\w+|constants|codes)$/.test(key)) continue;
+    const value = isCode ? makeRefusal(`${name}.${key}`) : JSON.parse(JSON.stringify(descriptor.value) ?? 'null');
+    Object.defineProperty(own, key, { value, enumerable: descriptor.enumerable!, writable: true, configurable: true });
   }
   return own;
 }

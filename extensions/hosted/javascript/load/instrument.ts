@@ -65,6 +65,9 @@ export function instrument(tree: Program, edits: Edits): Instrumented {
       if (node.await) noteAwait(ancestors);
     },
     AwaitExpression: (_node, _, ancestors) => noteAwait(ancestors),
+    VariableDeclaration({ kind }, _, ancestors) {
+      if (kind === 'await using') noteAwait(ancestors);
+    },
     ImportDeclaration: addDeclared,
     ExportNamedDeclaration: addDeclared,
     ExportAllDeclaration: addDeclared,

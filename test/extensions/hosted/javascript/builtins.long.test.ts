@@ -46,15 +46,6 @@ for (const section of readData('builtins.txt').split('\n# ').slice(1)) {
 const MODULES = `assert buffer crypto events path querystring readline readline/promises stream stream/consumers
   stream/promises string_decoder timers/promises url util zlib`.split(/\s+/);
 
-test.each(MODULES)('each function of %s exists, if only to refuse', (name) => {
-  const original = process.getBuiltinModule(name);
-  const keys = Object.keys(original).filter(
-    (key) => !/^(_|Blob|File)/.test(key) && typeof original[key] === 'function',
-  );
-  const source = `console.log(${JSON.stringify(keys)}.filter((key) => typeof require('${name}')[key] !== 'function'))`;
-  expect(run(source).lines).toEqual(['[]']);
-});
-
 test("the locale is en-US, whatever the computer's is", () => {
   const file = writeProgram(
     root,

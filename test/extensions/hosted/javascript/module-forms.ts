@@ -105,6 +105,17 @@ export const PORTABLE_FORMS: Readonly<Record<string, Files>> = {
     `export * from './b.mjs'; export const own = 2, both = 2, same = 2; export default 2`,
     `export const both = 3; export { same } from './c.mjs'`,
   ]),
+  'a top-level await using without another await': modules([
+    `import './b.mjs'; export const result = log`,
+    `await using resource = { async [Symbol.asyncDispose]() { log.push('disposed') } }; log.push('used')`,
+  ]),
+  'a top-level using': modules([
+    `import './b.mjs'; export const result = log`,
+    `using resource = { [Symbol.dispose]() { log.push('disposed') } }; log.push('used')`,
+  ]),
+  'await using in the head of a top-level loop': modules([
+    `for (await using _ of [{ async [Symbol.asyncDispose]() { log.push(1) } }]); export const result = log`,
+  ]),
   'top-level await and import()': modules([
     `import * as b from './b.mjs'; export const result = [b.x, b === await import('./b.mjs')]`,
     'export let x = 0; for await (x of [1, 2]);',

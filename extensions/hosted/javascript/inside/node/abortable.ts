@@ -7,7 +7,7 @@ export interface Abortable {
   readonly signal?: AbortSignal | undefined;
 }
 
-export function createAbortError({ reason }: AbortSignal): Error {
+export function createAbortError({ reason }: Pick<AbortSignal, 'reason'>): Error {
   const error = new Error('The operation was aborted', { cause: reason });
   return Object.assign(error, { name: 'AbortError', code: 'ABORT_ERR' });
 }

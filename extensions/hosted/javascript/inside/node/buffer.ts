@@ -65,5 +65,6 @@ export const Buffer = Object.assign(OwnBuffer, {
   isBuffer: (value: unknown) => value instanceof Bytes,
   isEncoding: withOwnErrors(RealBuffer.isEncoding),
   byteLength: withOwnErrors(RealBuffer.byteLength),
+  stringLength: withOwnErrors((...args: unknown[]) => Reflect.get(RealBuffer, 'stringLength')(...args)),
   compare: withOwnErrors(RealBuffer.compare),
 }) as unknown as typeof RealBuffer;

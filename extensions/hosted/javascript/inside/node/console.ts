@@ -30,15 +30,22 @@ function Console(first: Sink | Options, second?: Sink): object {
   const starts = new Map<unknown, number>();
   const timeLog = (label = 'default') =>
     console.log(`${label}: ${Math.round(performance.now() - starts.get(label)!)}ms`);
-  return {
+  const own = {
     ...borrowAll(console, /^[a-z]/),
     Console,
+    // These only speak to a debugger.
+    context: () => own,
+    createTask: () => ({ run: (task: () => unknown) => task() }),
+    profile() {},
+    profileEnd() {},
+    timeStamp() {},
     time: (label = 'default') => void starts.set(label, performance.now()),
     timeLog,
     timeEnd: timeLog,
     trace: (...args: unknown[]) =>
       console.error([`Trace: ${real('util').format(...args)}`, ...listFrames(new Error())].join('\n')),
   };
+  return own;
 }
 
 export function createConsole(): object {

@@ -4,18 +4,18 @@ import { borrow, borrowAll } from '../clone.ts';
 import { setImmediate } from '../event-loop.ts';
 import { type AnyFunction, real } from '../outside.ts';
 import { getRandomValues, randomInt, randomUUID } from '../random.ts';
-import { makeRefusal, withRefusals } from '../refusals.ts';
+import { makeRefusals, withRefusals } from '../refusals.ts';
 import { DOMException } from '../web/exception.ts';
 import { Buffer } from './buffer.ts';
 import { createRangeError, createTypeError, requireInteger, requireType } from './errors.ts';
 import { wrapObject } from './hashes.ts';
 import { createKeyFunctions } from './keys.ts';
 
-const REFUSED_SUBTLE =
-  'decrypt deriveBits deriveKey encrypt exportKey generateKey importKey sign unwrapKey verify wrapKey'.split(' ');
+const REFUSED_SUBTLE = `decapsulateBits decapsulateKey decrypt deriveBits deriveKey encapsulateBits encapsulateKey encrypt
+  exportKey generateKey getPublicKey importKey sign unwrapKey verify wrapKey`;
 
 const subtle = {
-  ...Object.fromEntries(REFUSED_SUBTLE.map((name) => [name, makeRefusal(`crypto.subtle.${name}`)])),
+  ...makeRefusals('crypto.subtle', REFUSED_SUBTLE),
   async digest(algorithm: string | { name: string }, data: ArrayBuffer | Uint8Array): Promise<ArrayBuffer> {
     const bytes = viewBytes('data', data);
     const name = typeof algorithm === 'string' ? algorithm : algorithm.name;
@@ -93,6 +93,7 @@ export function createCrypto(): object {
     ...borrowAll(crypto, /^(hash|timingSafeEqual|getHashes|getCiphers|getCipherInfo|(pbkdf2|scrypt|hkdf)Sync)$/),
     ...createKeyFunctions(allowCallback),
     webcrypto,
+    fips: 0,
     pbkdf2: requireCallback(borrow(crypto.pbkdf2Sync)),
     scrypt: requireCallback(borrow(crypto.scryptSync)),
     hkdf: requireCallback(borrow(crypto.hkdfSync)),

@@ -76,6 +76,9 @@ export function createFs(): object {
     openSync: (file: File) => requireDescriptor('openSync', file, 0, 1, 2),
     closeSync() {},
     fsyncSync() {},
+    // Only macOS has these.
+    lchmod: undefined,
+    lchmodSync: undefined,
     existsSync: () => false,
     readFileSync,
     createReadStream(file: File, options?: { fd?: number }) {

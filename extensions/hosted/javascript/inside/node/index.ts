@@ -15,7 +15,7 @@ import { performance } from '../clock.ts';
 import { borrow, borrowAll, borrowClass } from '../clone.ts';
 import { timerFunctions } from '../event-loop.ts';
 import { FOLDER, outside, real, resolveFile } from '../outside.ts';
-import { withRefusals } from '../refusals.ts';
+import { makeRefusals, withRefusals } from '../refusals.ts';
 import { SOCKET_MODULES } from '../sockets/index.ts';
 import { listInterfaces } from '../sockets/network.ts';
 import { BroadcastChannel } from '../web/broadcast-channel.ts';
@@ -26,6 +26,7 @@ import { createConsole } from './console.ts';
 import { createCrypto } from './crypto.ts';
 import { createDiagnostics } from './diagnostics.ts';
 import { EventEmitter } from './emitter.ts';
+import { requireType } from './errors.ts';
 import { createEvents } from './events.ts';
 import { createFs } from './fs.ts';
 import { process } from './process.ts';
@@ -45,15 +46,15 @@ const BUILTINS: Readonly<Record<string, () => object>> = {
   assert: () => createAssert(real('assert'), requireBuiltin('assert/strict')),
   'assert/strict': () => createAssert(real('assert').strict),
   buffer: createBuffer,
-  cluster: () =>
-    withRefusals('cluster', Object.assign(new EventEmitter(), { isPrimary: true, isMaster: true, isWorker: false })),
+  cluster: createCluster,
   console: createConsole,
   crypto: createCrypto,
   diagnostics_channel: createDiagnostics,
   events: createEvents,
   fs: createFs,
   'fs/promises': () => getMember('fs', 'promises'),
-  module: () => withRefusals('module', { createRequire }),
+  module: () =>
+    withRefusals('module', { createRequire, builtinModules: [...real('module').builtinModules], globalPaths: [] }),
   net: () => borrowModule('net', /^isIP/),
   os: () => withRefusals('os', { ...OS }),
   path: createPath,
@@ -74,8 +75,7 @@ const BUILTINS: Readonly<Record<string, () => object>> = {
   url: createUrl,
   util: createUtil,
   'util/types': () => getMember('util', 'types'),
-  worker_threads: () =>
-    withRefusals('worker_threads', { isMainThread: true, threadId: 0, parentPort: null, BroadcastChannel }),
+  worker_threads: createWorkerThreads,
   zlib: () => borrowModule('zlib', /Sync$|^crc32$/),
   ...(outside.kind === 'module' && SOCKET_MODULES),
 };
@@ -89,8 +89,29 @@ function createBuffer(): object {
   return borrowModule('buffer', /^is|^transcode$/, { ...own, ...limits, ...missing });
 }
 
+function createCluster(): object {
+  const roles = { isPrimary: true, isMaster: true, isWorker: false };
+  const state = { workers: {}, settings: {}, schedulingPolicy: 2 };
+  return withRefusals('cluster', Object.assign(new EventEmitter(), roles, state));
+}
+
+function createWorkerThreads(): object {
+  return withRefusals('worker_threads', {
+    isMainThread: true,
+    isInternalThread: false,
+    threadId: 0,
+    threadName: '',
+    parentPort: null,
+    workerData: null,
+    resourceLimits: {},
+    locks: makeRefusals('worker_threads.locks', 'query request'),
+    BroadcastChannel,
+  });
+}
+
 const OS = {
   EOL: '\n',
+  devNull: '/dev/null',
   hostname: () => outside.name,
   platform: () => 'linux',
   type: () => 'Linux',
@@ -123,6 +144,12 @@ export function requireBuiltin(specifier: string): object {
   const name = specifier.replace(/^node:/, '');
   if (!loaded.has(name)) loaded.set(name, Object.hasOwn(BUILTINS, name) ? BUILTINS[name]() : refuseModule(specifier));
   return loaded.get(name)!;
+}
+
+/** `process.getBuiltinModule`. */
+export function getBuiltinModule(id: string): object | undefined {
+  requireType('id', id, 'string');
+  return outside.getBuiltin(id) === undefined ? undefined : requireBuiltin(id);
 }
 
 function refuseModule(specifier: string): object {

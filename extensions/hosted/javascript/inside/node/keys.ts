@@ -33,6 +33,19 @@ class KeyObject {
     ({ type: this.type, asymmetricKeyType: this.asymmetricKeyType } = originals.get(this)!);
   }
 
+  static from(): never {
+    return refuse('crypto.KeyObject.from');
+  }
+
+  /** The types of key that are simulated have no details. */
+  get asymmetricKeyDetails(): object | undefined {
+    return this.type === 'secret' ? undefined : {};
+  }
+
+  toCryptoKey(): never {
+    return refuse('crypto.KeyObject.toCryptoKey');
+  }
+
   export(encoding?: Encoding): unknown {
     // The salt would be random.
     if (encoding?.cipher) refuse('crypto.KeyObject.export with a cipher');

@@ -6,11 +6,19 @@ import { halt } from '../guard.ts';
 import { write } from '../output.ts';
 import { FOLDER, outside } from '../outside.ts';
 import { randomInt } from '../random.ts';
-import { makeRefusal } from '../refusals.ts';
+import { makeRefusals } from '../refusals.ts';
 import { getOutput, getStdin } from './stdio.ts';
 
 /** The oldest Node that runs Peerscope. Libraries choose their code by it, so it must not be the host's. */
 const VERSION = '26.0.0';
+
+/** The user and the group of a process. It is not root. */
+const USER_ID = 1000;
+
+/** Not taken from the real `process`, whose members depend on how it was started. */
+const REFUSED = `abort addUncaughtExceptionCaptureCallback availableMemory binding chdir dlopen execve
+  getActiveResourcesInfo initgroups kill loadEnvFile reallyExit resourceUsage setegid seteuid setgid setgroups setuid
+  setUncaughtExceptionCaptureCallback`;
 
 function emitWarning(warning: string | Error, kind?: string | { type?: string; code?: string }, code?: string): void {
   write(2, `Warning: ${warning}\n`);
@@ -41,15 +49,44 @@ export const process = Object.assign(processEvents, {
   cwd: () => FOLDER,
   umask: () => 0o22,
   cpuUsage: () => ({ user: 0, system: 0 }),
-  memoryUsage: () => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }),
+  threadCpuUsage: () => ({ user: 0, system: 0 }),
+  memoryUsage: Object.assign(() => ({ rss: 0, heapTotal: 0, heapUsed: 0, external: 0, arrayBuffers: 0 }), {
+    rss: () => 0,
+  }),
+  constrainedMemory: () => 0,
+  getuid: () => USER_ID,
+  geteuid: () => USER_ID,
+  getgid: () => USER_ID,
+  getegid: () => USER_ID,
+  getgroups: () => [USER_ID],
+  config: { target_defaults: {}, variables: {} },
+  features: {
+    inspector: false,
+    debug: false,
+    uv: true,
+    ipv6: true,
+    tls: false,
+    require_module: true,
+    typescript: 'strip',
+  },
+  allowedNodeEnvironmentFlags: new Set(),
+  debugPort: 9229,
+  sourceMapsEnabled: false,
+  setSourceMapsEnabled() {},
+  hasUncaughtExceptionCaptureCallback: () => false,
+  // As in a program that starts with an ES module.
+  mainModule: undefined,
+  openStdin: () => getStdin().resume(),
+  ref: (handle?: Partial<NodeJS.RefCounted>) => void handle?.ref?.(),
+  unref: (handle?: Partial<NodeJS.RefCounted>) => void handle?.unref?.(),
   emitWarning,
   exit(code?: number): never {
     endWithCode(Number(code ?? process.exitCode ?? 0));
     return halt();
   },
-  kill: makeRefusal('process.kill'),
-  chdir: makeRefusal('process.chdir'),
-  binding: makeRefusal('process.binding'),
+  ...makeRefusals('process', REFUSED),
+  finalization: makeRefusals('process.finalization', 'register registerBeforeExit unregister'),
+  report: makeRefusals('process.report', 'getReport writeReport'),
   [Symbol.toStringTag]: 'process',
 });
 

@@ -2,6 +2,7 @@
 
 import type { Readable, Writable } from 'node:stream';
 import { getNowUs } from '../clock.ts';
+import { makeRefusals } from '../refusals.ts';
 import { TextDecoder } from '../web/encoding.ts';
 import { type Abortable, waitAbortably } from './abortable.ts';
 import { EventEmitter } from './emitter.ts';
@@ -19,6 +20,7 @@ class Interface extends EventEmitter {
   readonly input: Readable;
   readonly output: Writable | undefined;
   readonly terminal = false;
+  readonly columns = Infinity;
   readonly crlfDelay: number;
   closed = false;
   paused = false;
@@ -127,6 +129,10 @@ class Interface extends EventEmitter {
     this.emit('close');
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   [Symbol.asyncIterator](): AsyncGenerator<unknown> {
     this.#lines ??= (async function* (events) {
       for await (const [line] of events) yield line;
@@ -134,6 +140,9 @@ class Interface extends EventEmitter {
     return this.#lines;
   }
 }
+
+// These edit a line in a terminal.
+Object.assign(Interface.prototype, makeRefusals('readline.Interface', 'clearLine getCursorPos setupHistoryManager'));
 
 export const readline = {
   Interface,

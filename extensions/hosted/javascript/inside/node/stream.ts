@@ -1,8 +1,9 @@
-/** The module `stream`: the npm package readable-stream, and what that lacks. */
-import type { Duplex, DuplexOptions } from 'node:stream';
+/** The module `stream`: the npm package readable-stream, and what that lacks. `prelude.ts` changes its `read`. */
+import type { Duplex, DuplexOptions, Writable } from 'node:stream';
 import { nextTick } from '../event-loop.ts';
 import { makeRefusal } from '../refusals.ts';
 import { TextDecoder } from '../web/encoding.ts';
+import { createAbortError } from './abortable.ts';
 import { Buffer } from './buffer.ts';
 
 /** Node's default. The package has 16 KiB. */
@@ -17,8 +18,18 @@ export function loadStreams(): typeof import('node:stream') {
   for (const name of ['Readable', 'Writable', 'Duplex'])
     for (const method of ['fromWeb', 'toWeb']) Stream[name][method] = makeRefusal(`stream.${name}.${method}`);
   Stream.setDefaultHighWaterMark(false, HIGH_WATER_MARK_BYTES);
+  Stream.Writable.prototype[Symbol.asyncDispose] = disposeWritable;
   streams = Object.assign(Stream, { duplexPair });
   return Stream;
+}
+
+async function disposeWritable(this: Writable): Promise<void> {
+  if (!this.destroyed) this.destroy(this.writableFinished ? undefined : createAbortError({ reason: undefined }));
+  await loadStreams()
+    .promises.finished(this)
+    .catch((error: Error) => {
+      if (error.name !== 'AbortError') throw error;
+    });
 }
 
 function duplexPair(options?: DuplexOptions): Duplex[] {

@@ -9,6 +9,8 @@ const open = new Set<BroadcastChannel>();
 export class BroadcastChannel extends EventTarget {
   readonly name: string;
   onmessage: ((event: Event) => void) | null = null;
+  /** Never called, because each message can be read. */
+  onmessageerror: ((event: Event) => void) | null = null;
 
   constructor(name: string) {
     super();

@@ -62,6 +62,11 @@ export class Event {
     this.#fields = createFields(`${args[0]}`, performance.now(), args[1]);
   }
 
+  initEvent(type: string, bubbles = false, cancelable = false): void {
+    if (this.#fields.currentTarget !== null) return;
+    Object.assign(this.#fields, { type: `${type}`, bubbles: Boolean(bubbles), cancelable: Boolean(cancelable) });
+  }
+
   preventDefault(): void {
     if (this.#fields.cancelable) Object.assign(this.#fields, { defaultPrevented: true, returnValue: false });
   }

@@ -20,3 +20,4 @@ export class DOMException extends Error {
 
 // The constants for the codes.
 Object.assign(DOMException, outside.web.DOMException);
+Object.assign(DOMException.prototype, outside.web.DOMException);

@@ -393,6 +393,18 @@ module.exports = {
     );
   },
 
+  async 'a server and a UDP socket close when they are disposed, once'() {
+    const { server } = await listen();
+    const socket = dgram.createSocket('udp4').bind(0, host);
+    await next(socket, 'listening');
+    const events = [];
+    for (const resource of [server, socket]) {
+      resource.on('close', () => events.push('close'));
+      for (const _ of [1, 2]) events.push(String(await resource[Symbol.asyncDispose]()));
+    }
+    return [events, server.listening];
+  },
+
   'dns.lookup': () =>
     Promise.all([
       callBack((done) => dns.lookup(host, done)),
