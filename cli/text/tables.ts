@@ -29,7 +29,7 @@ export function incidentLines(report: Report, { palette, width }: ReportLayout):
   return table([[palette.heading(title), ...names.map(palette.dim)], ...named], aligns, 0, width);
 }
 
-/** The verdicts stand in brackets behind their counts, or below the row if that is too wide. */
+/** The verdicts stand in brackets behind their counts, or below the row if that is too wide. The rows of sides then have none. */
 export function requestLines(report: Report, layout: ReportLayout): readonly string[] {
   const { requests } = report;
   const notes = windowLines(report, layout);
@@ -39,7 +39,7 @@ export function requestLines(report: Report, layout: ReportLayout): readonly str
   const [head, ...rows] = drawRequests(requests, false, layout);
   const below = (row: RequestRow) =>
     ENDED_CLASSES.flatMap((name) =>
-      formatKinds(row, name) === '' ? [] : `${CLASS_NAMES[name]}: ${formatKinds(row, name)}`,
+      row.bySide || formatKinds(row, name) === '' ? [] : `${CLASS_NAMES[name]}: ${formatKinds(row, name)}`,
     );
   const lines = rows.flatMap((line, index) => [line, ...paragraph(below(requests[index]).join('; '), 4, layout.width)]);
   return [head, ...lines, ...notes];

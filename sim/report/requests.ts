@@ -85,6 +85,8 @@ export interface RequestRow extends RequestCounts {
   readonly kinds: Readonly<Record<EndedClass, Readonly<Record<string, number>>>>;
   /** There if the row counts the same operation again, as an expectation does: in a window, or played out. */
   readonly part?: string;
+  /** There on the parts that divide the whole row by the sides of partitions. They add up to it. */
+  readonly bySide?: true;
 }
 
 /** One for each kind of operation that clients have requested. */

@@ -58,10 +58,12 @@ export function compareWithTrace(system: string, fault: string, hasWrites: boole
   const run = readRun(lines, report.transcript.lines);
   expect(run.isComplete, 'the results have each operation of the trace').toBe(true);
 
-  const counts = report.requests.map(({ operation, correct, wrong, noResult, unfinished }) => [
-    operation,
-    { correct, wrong, noResult, unfinished },
-  ]);
+  const counts = report.requests
+    .filter(({ bySide }) => !bySide)
+    .map(({ operation, correct, wrong, noResult, unfinished }) => [
+      operation,
+      { correct, wrong, noResult, unfinished },
+    ]);
   expect(Object.fromEntries(counts)).toEqual(countRequests(run));
 
   const { rows, before, wasFalse } = listRows(run, inOrder);
