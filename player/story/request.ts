@@ -8,17 +8,14 @@ import type { LogEntry } from '../playback/log-entry.ts';
 import type { Player } from '../playback/player.ts';
 import { traceRequest } from '../view/request-trace.ts';
 import type { Story } from './storyteller.ts';
+import { TURN_US } from './turns.ts';
 
 /** Each has to be traced through the log. */
 const MAX_CANDIDATES = 6;
 /** The request that a lost message belongs to, if any. Many frames ask for the same one. */
 const victims = new WeakMap<LogEntry, OperationId | undefined>();
-/** Beside a close-up, a request has the ring for whole turns of this length. Its result is seen for at least the second time. */
-const [TURN_US, MIN_RESULT_US] = [3 * SECOND, SECOND];
-/** A slow request has at most this many turns. */
-const MAX_TURNS = 3;
-/** A wrong result has both panes for this long, and at most a third of the time. */
-export const WRONG_US = 5 * SECOND;
+/** A request that began so shortly before a turn can have that turn, and its result is seen for this long. */
+const LEAD_US = SECOND;
 
 /**
  * During a story, only a request that meets the fault is drawn. It shows what the fault costs.
@@ -66,39 +63,21 @@ function findHurtRequest({ sinceUs, subjects }: Story, player: Player, visibleUs
 }
 
 /**
- * The wrong result that has both panes now, if any.
- * @param ending an operation that is ending, and may have no marker yet.
+ * The request of the turn that began at that time: the newest one then, or else the first one since. A slow
+ * request gets a second turn, and one of the script comes before those of a workload. Null if there was none yet.
  */
-export function chooseWrongResult({ log, simulation }: Player, ending?: OperationRecord): OperationRecord | null {
-  const { events, nowUs, plan } = simulation;
-  if (ending !== undefined && plan.system.judge.verdicts[ending.judgement?.verdict ?? '']?.good) return null;
-  const marked = log.markers.wrongResults(events).flatMap((marker) => (marker.kind === 'ended' ? marker.record : []));
-  let [chosen, chosenUs]: [OperationRecord | null, number] = [null, -Infinity];
-  for (const record of ending === undefined ? marked : [...marked, ending]) {
-    const endUs = record.endUs ?? nowUs;
-    if (record.outcome !== null && endUs <= nowUs && endUs >= chosenUs + 3 * WRONG_US)
-      [chosen, chosenUs] = [record, endUs];
-  }
-  return nowUs < chosenUs + WRONG_US ? chosen : null;
-}
-
-/**
- * The first request that begins in a turn has that turn, unless one of the last turns needs another.
- * A request of the script comes before those of a workload. Null if there was none yet.
- */
-export function chooseByTurn(player: Player): OperationRecord | null {
+export function chooseByTurn(player: Player, sinceUs: number): OperationRecord | null {
   const { nowUs, world } = player.simulation;
-  const turn = Math.floor(nowUs / TURN_US);
-  const ended = listResultsBackTo((turn - MAX_TURNS) * TURN_US, player);
-  const endsAfter = ({ endUs }: OperationRecord, timeUs: number) => endUs === null || endUs > timeUs;
-  const recent = [...ended.filter((each) => endsAfter(each, (turn - MAX_TURNS) * TURN_US)), ...world.pending()];
+  const recent = [...listResultsBackTo(sinceUs - TURN_US - LEAD_US, player), ...world.pending()];
   recent.sort((a, b) => a.id - b.id);
+  const findAt = (timeUs: number) =>
+    recent.findLast(({ startUs }) => timeUs - LEAD_US <= startUs && startUs < timeUs) ??
+    recent.find(({ startUs }) => timeUs <= startUs && startUs < timeUs + TURN_US);
+  const endsAfter = ({ endUs }: OperationRecord, timeUs: number) => endUs === null || endUs > timeUs;
   const scripted = recent.findLast((each) => each.scripted && endsAfter(each, nowUs - TURN_US));
-  const firsts = Array.from({ length: MAX_TURNS }, (_, back) => turn - MAX_TURNS + 1 + back).flatMap(
-    (each) => recent.find(({ startUs }) => Math.floor(startUs / TURN_US) === each) ?? [],
-  );
-  const current = firsts.find((each) => endsAfter(each, turn * TURN_US - MIN_RESULT_US));
-  return scripted ?? current ?? firsts.at(-1) ?? recent.at(-1) ?? ended.at(0) ?? null;
+  const earlier = findAt(sinceUs - TURN_US);
+  const slow = earlier !== undefined && endsAfter(earlier, sinceUs - LEAD_US) ? earlier : undefined;
+  return scripted ?? slow ?? findAt(sinceUs) ?? earlier ?? recent.at(-1) ?? null;
 }
 
 /** The latest first. It also has some earlier ones. */

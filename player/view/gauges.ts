@@ -62,6 +62,11 @@ export function isAlways({ values, value }: Gauge, constant: number): boolean {
   return [value, ...values].every((each) => each === constant || Number.isNaN(each));
 }
 
+/** Its curve would show nothing. This reads only the samples, so it costs no look at the processes. */
+export function hasStayedZero({ values }: Pick<Gauge, 'values'>): boolean {
+  return values.includes(0) && values.every((each) => each === 0 || Number.isNaN(each));
+}
+
 /** Whether a gauge is about something that the run does not have, such as files. */
 export function lacksSubject({ definition }: Gauge, all: readonly Gauge[]): boolean {
   return all.some((each) => each.name === definition.needs && isAlways(each, 0));

@@ -32,7 +32,7 @@ test.runIf(isLong)(
   },
 );
 
-test('the close-up stays with a crash until two or three seconds after its repair, and the headline tells its story', () => {
+test('the close-up stays with a crash beyond its repair, and the headline tells its story', () => {
   const run = openLargeRing([CRASH]);
   const readCaption = () => readCloseUp(run.screen()).caption;
   run.jumpTo(5 * SECOND);
@@ -46,16 +46,15 @@ test('the close-up stays with a crash until two or three seconds after its repai
   expect(readCloseUp(run.screen()).text).toContain('✓');
 });
 
-test('after that, it lets go of a crash of the churn', () => {
-  const run = openLargeRing(['churn={ crashes: 1/s, from: 4s, until: 6s }']);
-  const isDamaged = () => [...run.readPointers().values()].some(({ isWrong }) => isWrong);
-  run.jumpTo(6 * SECOND);
-  expect(isDamaged()).toBe(true);
-  while (isDamaged()) run.play(200);
-  run.play(1800);
-  expect(readCloseUp(run.screen()).caption).toMatch(/crashed/);
-  run.play(1400);
-  expect(readCloseUp(run.screen()).caption).toMatch(/^around key/);
+test('a crash of the churn has both panes and the headline for its turn, and then a request has them', () => {
+  const run = openLargeRing(['churn={ crashes: 1/s, from: 4s, until: 6s }', 'config.fixFingers=1m']);
+  const readSubjects = (seconds: number) => {
+    run.jumpTo(seconds * SECOND);
+    return [run.screen().split('\n')[2], readCloseUp(run.screen()).caption];
+  };
+  for (const seconds of [6, 15])
+    expect(readSubjects(seconds)).toEqual(Array(2).fill(expect.stringMatching(/^ ?n\d+ crashed/)));
+  expect(readSubjects(19)).toEqual([expect.stringContaining('up key'), expect.stringMatching(/^around key/)]);
 });
 
 test("the user's own crash takes the close-up from the damage of churn, although its peer is selected", () => {
@@ -70,7 +69,7 @@ test("the user's own crash takes the close-up from the damage of churn, although
 
 test('the next step continues the request that is drawn, although later ones are pending', () => {
   const run = openLargeRing(['workload={ lookup: { rate: 30/s } }']);
-  run.jumpTo(3.2 * SECOND);
+  run.jumpTo(6.1 * SECOND);
   const { id, endUs } = run.view().followed;
   expect([endUs, run.session.player.simulation.world.pending().at(-1).id > id]).toEqual([null, true]);
   run.press(')');
