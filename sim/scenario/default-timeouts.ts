@@ -2,8 +2,8 @@
  * Default timeouts on a slow or lossy network. A timeout that a healthy request outlasts makes live
  * peers look dead. So a variant with `fitsTimeouts` gets longer defaults where its network needs them.
  *
- * Only the network as a whole counts. Faults, `links` and bandwidths are what a scenario tests the
- * timeouts against, and `calm` must not change the run before it.
+ * The network at the start counts, with its `links`. Faults and bandwidths are what a scenario tests
+ * the timeouts against, and neither they nor `calm` may change the run before them.
  */
 
 import { maxOf } from '../base/collections.ts';
@@ -20,6 +20,9 @@ export const TIMEOUT_MARGIN = 1.5;
 const RISK = 0.0005;
 /** The time of a request for which the defaults of the five systems are made. */
 const ORDINARY_REQUEST_US = 500 * MILLISECOND;
+
+/** A link that loses this share of its packets is cut, and no timeout would help. */
+const CUT_LOSS = 0.9;
 
 type Settings = Readonly<Record<string, number>>;
 
@@ -48,7 +51,7 @@ export function fitTimeouts(
   network: NetworkPlan,
   check: (settings: Settings) => void,
 ): Settings {
-  const lossless = { ...network, loss: 0, bursts: null };
+  const lossless = { ...network, loss: 0, bursts: null, links: network.links.map((link) => ({ ...link, loss: 0 })) };
   const requestUs = ({ isForDatagrams }: DefaultTimeout, margin: number) =>
     estimateRequestUs(isForDatagrams ? lossless : network, margin);
   if (timeouts.every((each) => settings[each.name] >= each.requests * requestUs(each, 1))) return {};
@@ -63,7 +66,7 @@ export function fitTimeouts(
 }
 
 /** A default must not grow beyond a period that the scenario has set. */
-function isAccepted(settings: Settings, check: (settings: Settings) => void): boolean {
+export function isAccepted<T>(settings: T, check: (settings: T) => void): boolean {
   try {
     check(settings);
     return true;
@@ -75,12 +78,15 @@ function isAccepted(settings: Settings, check: (settings: Settings) => void): bo
 
 /** The time within which nearly all requests between the most distant hosts get their response. */
 function estimateRequestUs(network: NetworkPlan, margin: number): number {
-  const { latency, regions, requests, loss, bursts, roundUs } = network;
+  const { latency, regions, requests, bursts, roundUs } = network;
   if (roundUs !== null) return 0;
+  const links = network.links.filter(({ loss = 0 }) => loss < CUT_LOSS);
+  const latencies = [...(regions?.latency.flat() ?? [latency]), ...links.flatMap((link) => link.latency ?? [])];
+  const loss = maxOf([network.loss, ...links.flatMap((link) => link.loss ?? [])]);
   // Over TCP, the handshake takes two more packets.
   const packets = requests.transport === 'tcp' ? 4 : 2;
   const distanceUs = findLongestDistanceUs(network);
-  const timesUs = (regions?.latency.flat() ?? [latency]).map((each) => {
+  const timesUs = latencies.map((each) => {
     // Even with a constant latency, the response must come before the timeout, and not with it.
     const slackUs = Math.max(3 * Math.sqrt(packets) * estimateDeviationUs(each), MILLISECOND);
     return packets * (distanceUs + meanUs(each)) + slackUs;

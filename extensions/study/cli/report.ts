@@ -80,7 +80,7 @@ export function reportHtml({ results, links, code, style }: ReportData): string 
     head: `<style>${css}</style><script>${SCRIPT}</script>`,
     body: `<h1>${escapeHtml(study.question)}</h1>
 ${answer && `<p class="study-answer">${escapeHtml(answer)}</p>`}
-<p>${escapeHtml([methodText(results), ...describeSet(study.set), ...describeSharedFaults(study)].join(' '))}</p>${warnings.join('')}
+<p>${escapeHtml([methodText(results), ...describeSet(study.set), ...(study.derivedDefaults ?? []), ...describeSharedFaults(study)].join(' '))}</p>${warnings.join('')}
 ${cellTable(columns, links)}
 ${listHtml(listed)}
 <p>${escapeHtml(`${legend} Click a dot or a linked label to open the median run of its cell.`.trim())}</p>

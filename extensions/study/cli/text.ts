@@ -54,7 +54,7 @@ export function resultLines(
       ...buildCurves(results).map((curve) => curveLines(curve, palette, width)),
       brokenLines(results.cells(), palette, width),
       [
-        ...describeSharedFaults(study).flatMap((text) => textLines(text, 2)),
+        ...[...(study.derivedDefaults ?? []), ...describeSharedFaults(study)].flatMap((text) => textLines(text, 2)),
         ...warningLines(results, width).map(palette.warning),
       ],
       ...summary.distributions.map((column) => tableLines([column], palette, width)),

@@ -56,6 +56,7 @@ interface Site {
 
 const FIRST_PORT = { supernode: 5000, node: 8000 };
 const NODES = 3;
+export const MIN_SUPERNODES = 2;
 const NODES_PER_SUPERNODE = 25;
 const CATALOGUE = 100;
 
@@ -80,7 +81,7 @@ export function deploy(
     ? named.supernode
     : generate(
         'supernode',
-        chosen.supernodes ?? Math.max(2, Math.ceil(count / NODES_PER_SUPERNODE)),
+        chosen.supernodes ?? Math.max(MIN_SUPERNODES, Math.ceil(count / NODES_PER_SUPERNODE)),
         1,
         chosen.supernodesPerHost,
       );

@@ -16,7 +16,7 @@ describe("Chord's default timeout", () => {
     'network: { latency: { exponential: 50ms } }',
     'network: { latency: 150ms, loss: 20%, requests: { transport: udp } }',
     'network: { rounds: 1s, loss: 20% }',
-    'network: { links: [{ between: [n1, all], latency: 1s }] }',
+    'network: { links: [{ between: [n1, all], latency: 1s, loss: 100% }] }',
     'faults: { at: 0, degrade: { latency: 1s } }',
     'network: { latency: 1s }, variant: described',
   ])('stays 500 ms with %s', (lines) => {
@@ -30,6 +30,8 @@ describe("Chord's default timeout", () => {
     ['latency: 100ms, loss: 5%, calm: 0', 1000],
     ['latency: 300ms, requests: { transport: udp }', 600],
     ['latency: { uniform: [0ms, 400ms] }', 1600],
+    ['links: [{ between: [n1, all], latency: 1s }]', 4000],
+    ['latency: 100ms, links: [{ from: n1, to: n2, loss: 5% }]', 1000],
     ['bursts: { begin: 5%, end: 50% }', 800],
     ['plane: { side: 200ms }', 1131],
     ['regions: { names: [a, b], latency: [[1ms, 300ms], [300ms, 1ms]] }', 1200],

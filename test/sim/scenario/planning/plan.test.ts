@@ -21,6 +21,8 @@ describe('the top of a scenario', () => {
   test('two lines are a scenario, in a quiet network', () => {
     expect(planned('')).toEqual({
       made: {
+        defaults: [],
+        unused: [],
         settings: expect.objectContaining({ patience: 3 }),
         traits: { answersTwice: false, order: 'fifo', rank: 1 },
       },
