@@ -2,7 +2,7 @@
 
 import { indices } from '../../sim/base/collections.ts';
 import { Stream } from '../../sim/random/stream.ts';
-import type { Factor, Level } from './factors.ts';
+import { combineLevels, type Factor, type Level } from '../../sim/scenario/vary/factors.ts';
 import type { Design } from './language.ts';
 
 export interface Cell {
@@ -11,12 +11,7 @@ export interface Cell {
 }
 
 export function designCells(factors: readonly Factor[], design: Design): readonly Cell[] {
-  if (design.kind === 'grid' || factors.length === 0) {
-    return factors.reduce<readonly Cell[]>(
-      (cells, factor) => cells.flatMap(({ levels }) => factor.levels.map((level) => ({ levels: [...levels, level] }))),
-      [{ levels: [] }],
-    );
-  }
+  if (design.kind === 'grid' || factors.length === 0) return combineLevels(factors).map((levels) => ({ levels }));
   const random = new Stream(1);
   const cells = indices(design.cells);
   // A Latin hypercube has one sample in each stratum, in random order (McKay, Beckman and Conover

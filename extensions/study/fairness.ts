@@ -1,5 +1,7 @@
 /** Whether the scenarios of a study can be compared: the same conditions, and the same metrics. */
+
 import { counted, formatNumber } from '../../sim/base/format.ts';
+import { hasLedger, isLedgerMetric } from '../../sim/contract/ledger.ts';
 import { HIT_RATE } from '../../sim/contract/metric-table.ts';
 import { PACKET_BYTES } from '../../sim/engine/network/transfers.ts';
 import { COMMON_REQUEST, FILE_SETTINGS, findPeerRole } from '../../sim/scenario/common-names.ts';
@@ -151,7 +153,7 @@ export function refuseUnlikeMeasures(labels: readonly string[], all: MeasuresByS
 /** The metrics per request that measure some operation of the workload. */
 export function listRequestMetrics({ system, workload }: Plan): readonly string[] {
   return Object.entries(system.perRequest ?? {}).flatMap(([name, { operations }]) =>
-    workload.some(({ operation }) => operations.includes(operation)) ? name : [],
+    !isLedgerMetric(name) && workload.some(({ operation }) => operations.includes(operation)) ? name : [],
   );
 }
 
@@ -201,6 +203,7 @@ function listUnownedFiles(plan: Plan): readonly string[] {
 }
 
 function readFiles(plan: Plan): unknown {
+  if (requestsPublishedFiles(plan)) return null;
   const named = listNamedFiles(plan);
   if (named !== null) return [named, listUnownedFiles(plan)];
   if (!generatesFiles(plan)) return null;
@@ -213,7 +216,12 @@ function generatesFiles(plan: Plan): boolean {
   return keys?.shape.files !== undefined && listNamedFiles(plan) === null;
 }
 
+/** Then the files that a system generates are never requested. */
+const requestsPublishedFiles = ({ system, workload }: Plan) =>
+  hasLedger(system) && workload.every(({ isCommon }) => isCommon);
+
 function explainFiles(plan: Plan): string | null {
+  if (requestsPublishedFiles(plan)) return null;
   if (generatesFiles(plan)) return 'Each system generates its own, unless all `participants` name their `files`.';
   const { length } = listUnownedFiles(plan);
   if (length === 0) return null;

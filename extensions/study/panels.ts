@@ -1,7 +1,7 @@
 /** What one table and one plot show: a measure, or a distribution with all its shares. */
 
 import type { Measure } from '../../sim/scenario/language/measures.ts';
-import type { Factor, Level } from './factors.ts';
+import type { Factor, Level } from '../../sim/scenario/vary/factors.ts';
 import { displayUnit, type Scale, scaleFor } from './format.ts';
 import type { PublishedValue } from './published.ts';
 import type { CellResult, Results } from './results.ts';

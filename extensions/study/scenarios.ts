@@ -8,7 +8,7 @@
  */
 import { escapeLine } from '../../sim/base/escape.ts';
 import { describeValue, Problems } from '../../sim/scenario/errors/problem.ts';
-import { type Factor, fromLevels, parseFactor } from './factors.ts';
+import { type Factor, fromLevels, parseFactor, SCENARIO_FACTOR } from '../../sim/scenario/vary/factors.ts';
 import type { StudySettings } from './language.ts';
 
 export interface ScenarioEntry {
@@ -19,8 +19,6 @@ export interface ScenarioEntry {
   /** Overrides of this scenario only. */
   readonly set: Readonly<Record<string, unknown>>;
 }
-
-export const SCENARIO_FACTOR = 'scenario';
 
 export function listScenarios(settings: StudySettings): readonly ScenarioEntry[] {
   const { scenario } = settings;

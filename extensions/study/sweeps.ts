@@ -1,6 +1,6 @@
 /** The cells of a study that differ in only one factor, and how a number of their runs changes among them. */
 import { sumOf } from '../../sim/base/collections.ts';
-import type { Level } from './factors.ts';
+import type { Level } from '../../sim/scenario/vary/factors.ts';
 import type { CellResult } from './results.ts';
 import type { RunResult } from './run.ts';
 import type { Study } from './study.ts';

@@ -1,7 +1,7 @@
 /** Actions as text for people, and as entries of a scenario. */
 import type { System } from '../contract/system.ts';
 import { endsFaults, FAULTS } from '../faults/kinds.ts';
-import { COMMON_REQUEST } from './common-names.ts';
+import { nameCommonOperation } from './common-names.ts';
 import type { Action } from './plan.ts';
 import { selectorEntry, selectorText } from './selector.ts';
 
@@ -63,7 +63,8 @@ export function toScriptEntry(
       const { name, arguments: args } = action;
       const at = { node: selectorEntry(action.node) };
       const [file] = Object.values(args);
-      if (action.isCommon) return { [COMMON_REQUEST]: file === undefined ? at : { ...at, file } };
+      const drawn = action.latest === undefined ? at : { ...at, latest: action.latest };
+      if (action.isCommon) return { [nameCommonOperation(action)]: file === undefined ? drawn : { ...at, file } };
       return operations[name]?.step === true ? { step: { ...at, do: name, ...args } } : { [name]: { ...at, ...args } };
     }
     default:

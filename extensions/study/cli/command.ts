@@ -19,7 +19,11 @@ export const studyCommand = (add: AddCommand) =>
     ],
   })
     .argument('<file>', 'a study (YAML), or a scenario to vary or to repeat')
-    .option('--vary <path=values>', 'a setting and its values: --vary nodes=64,256 (repeatable)', collect)
+    .option(
+      '--vary <path=values>',
+      'a setting and its values: --vary nodes=64,256; or a factor of the file (repeatable)',
+      collect,
+    )
     .option('--metric, --measure <name>', 'a metric of the report: --measure "lookups wrong" (repeatable)', collect)
     .option('--runs, --repeat <n>', 'the number of runs of each combination')
     .option(...SET)

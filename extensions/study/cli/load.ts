@@ -9,6 +9,7 @@ import { InputError } from '../../../loader/process/errors.ts';
 import { resolveUserPath } from '../../../loader/process/user.ts';
 import { readScenario, readText } from '../../../loader/read.ts';
 import { fitsInMemory } from '../../../loader/run-size.ts';
+import { readScenarioFactors } from '../../../loader/vary.ts';
 import { findStudyQuestion, isScenarioText } from '../../../sim/scenario/detect-study.ts';
 import { Problems } from '../../../sim/scenario/errors/problem.ts';
 import { withSyntaxHints } from '../../../sim/scenario/errors/syntax-hints.ts';
@@ -16,7 +17,7 @@ import { formatProblems } from '../../../sim/scenario/load.ts';
 import { findChangedTexts } from '../../../sim/scenario/syntax/prose.ts';
 import { toRawValue, treeFromRaw } from '../../../sim/scenario/syntax/tree.ts';
 import { treeFromYaml } from '../../../sim/scenario/syntax/yaml.ts';
-import { toOverride } from '../cell-plan.ts';
+import { toOverride } from '../../../sim/scenario/vary/factors.ts';
 import { listScenarios, type ScenarioEntry } from '../scenarios.ts';
 import { buildStudy, listLevelOverrides, parseStudySettings, type Study } from '../study.ts';
 import { type StudyOverrides, withOptions } from './options.ts';
@@ -43,8 +44,9 @@ export async function loadStudy(request: StudyRequest, shell: Shell): Promise<Lo
   const text = isScenario ? '' : found;
   const problems = new Problems(file);
   const stop = () => new InputError(formatProblems(withSyntaxHints(problems.sorted(), text), text));
+  const vary = isScenario ? readScenarioFactors(found, file, request) : {};
   const written = isScenario
-    ? treeFromRaw({ study: defaultQuestion(request), scenario: file })
+    ? treeFromRaw({ study: defaultQuestion(request), scenario: file, ...(Object.keys(vary).length > 0 && { vary }) })
     : treeFromYaml(text, problems);
   const root = written === null ? null : withOptions(written, request);
   const settings = root === null ? null : parseStudySettings(root, problems);

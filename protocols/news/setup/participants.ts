@@ -119,9 +119,10 @@ export const ARBITER = 'arbiter';
 export function planDeployment(set: DeploymentSettings, setup: ConfigureSetup): Deployment {
   const { participants } = setup;
   const areas = planAreas(set);
+  const users = planUsers(set, areas, setup);
   const deployment: Deployment = {
     areas,
-    users: planUsers(set, areas, setup),
+    users: setup.sharesFiles ? subscribeToFiles(users, areas) : users,
     agents: planPlacements('agents', filterByRole(participants, 'agent'), set.agents, 1),
     commissions: planServices(set, filterByRole(participants, 'node')),
     databases: planDatabases(set, filterByRole(participants, 'database')),
@@ -138,6 +139,14 @@ function planAreas({ areas }: DeploymentSettings): readonly string[] {
   const twice = areas.find((area, i) => areas.indexOf(area) < i);
   if (twice !== undefined) throw new SetupError(`areas: found ${twice} twice, expected different names`);
   return areas;
+}
+
+/** The files of the common operations are in the first area, so each user must be able to read that. */
+function subscribeToFiles(users: UserPlacement[], [first]: readonly string[]): UserPlacement[] {
+  if (first === undefined) throw new SetupError('areas: `publishFile` and `request` need an area');
+  return users.map((user) =>
+    user.registered ? { ...user, subscriptions: [...new Set([first, ...user.subscriptions])] } : user,
+  );
 }
 
 function planUsers(

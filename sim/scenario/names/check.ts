@@ -5,9 +5,10 @@
  * names in the arguments of operations, so these are validated by a dry run (`dry-run.ts`).
  */
 
+import { hasLedger } from '../../contract/ledger.ts';
 import { COMMON_REQUEST, listWrittenFiles } from '../common-names.ts';
 import type { ScenarioSettings } from '../language/scenario.ts';
-import type { Action, Plan, SelectorTerm } from '../plan.ts';
+import type { Plan, SelectorTerm } from '../plan.ts';
 import { timedEntries, toActions } from '../planning/actions.ts';
 import type { ScenarioDraft } from '../planning/draft.ts';
 import { parseSelectorTerm, selectorText } from '../selector.ts';
@@ -16,12 +17,14 @@ import { argumentTexts, DryRun, type ValidationError } from './dry-run.ts';
 import { tryInitialProcesses } from './initial-processes.ts';
 import { locateWord } from './locate.ts';
 import { ProcessNames } from './names.ts';
+import { type ActionUse, checkPublishedFiles } from './published-files.ts';
 
 /** @param isPartial the plan lacks invalid parts of the scenario, which may add processes or files. */
 export function checkNames(plan: Plan, settings: ScenarioSettings, draft: ScenarioDraft, isPartial = false): void {
   const terms = [...termsInPlane(settings), ...SECTIONS.flatMap((key) => findTerms(settings[key], [key]))];
   const uses = isPartial ? [] : findActions(plan, settings, draft);
   checkFilesToDraw(uses, plan, draft);
+  if (!isPartial) checkPublishedFiles(uses, plan, draft);
   const requests = uses.filter(({ action }) => argumentTexts(action).length > 0);
   const initialProcesses = terms.length + requests.length === 0 ? null : tryInitialProcesses(plan);
   if (initialProcesses === null) return;
@@ -104,12 +107,6 @@ function refuseRegion(term: SelectorTerm, path: Path, { root, problems }: Scenar
 
 // --- Arguments ---
 
-/** An action, and where the scenario has it. */
-interface ActionUse {
-  readonly action: Action;
-  readonly path: Path;
-}
-
 function findActions(
   { system, workload }: Plan,
   settings: ScenarioSettings,
@@ -119,22 +116,27 @@ function findActions(
     toActions(entry, path, system, draft).map((action) => ({ action, path })),
   );
   const load = draft.entries('workload', settings.workload).map(({ path }, index): ActionUse => {
-    const { operation: name, issuers: node, arguments: args, isCommon } = workload[index];
-    return { action: { kind: 'operation', name, node, arguments: args, ...(isCommon && { isCommon }) }, path };
+    const { operation: name, issuers: node, arguments: args, isCommon, publishes } = workload[index];
+    const common = { ...(isCommon && { isCommon }), ...(publishes && { publishes }) };
+    return { action: { kind: 'operation', name, node, arguments: args, ...common }, path };
   });
   return [...timed, ...load];
 }
 
 /** Each system generates other files, so a common request draws only those that the scenario names. */
-function checkFilesToDraw(uses: readonly ActionUse[], { participants }: Plan, { problems }: ScenarioDraft): void {
+function checkFilesToDraw(
+  uses: readonly ActionUse[],
+  { participants, system }: Plan,
+  { problems }: ScenarioDraft,
+): void {
   const drawing = uses.filter(({ action }) => 'isCommon' in action && argumentTexts(action).length === 0);
-  if (drawing.length === 0 || listWrittenFiles(participants).length > 0) return;
+  if (drawing.length === 0 || hasLedger(system) || listWrittenFiles(participants).length > 0) return;
   const hint = 'write participants: { peers: { count: 16, files: ["file-{n}"] } }, and no `nodes`';
   for (const { path } of drawing)
     problems.key(
       [...path, COMMON_REQUEST],
       'no file to request',
-      'a `file`, or participants that name their `files`',
+      'a `file`, `publishFile`, or participants that name their `files`',
       hint,
     );
 }

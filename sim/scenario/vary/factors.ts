@@ -1,5 +1,5 @@
 /**
- * The factors of a study, each with its levels:
+ * The factors of a study or of a scenario, each with its levels:
  *
  *     vary:
  *       nodes: [64, 256]                                   # a setting of the scenario, and its values
@@ -11,15 +11,15 @@
  *         high: { churn.joins: 0.2/s, churn.crashes: 0.2/s }
  */
 
-import { escapeLine } from '../../sim/base/escape.ts';
-import { describeValue, type Problems } from '../../sim/scenario/errors/problem.ts';
-import { parseDuration, parsePercentage, parseRate, parseSize } from '../../sim/scenario/language/quantities.ts';
-import { isRawMap, type RawMap } from '../../sim/scenario/syntax/raw.ts';
-import type { Path } from '../../sim/scenario/syntax/tree.ts';
-import type { Design } from './language.ts';
+import { stringify } from 'yaml';
+import { escapeLine } from '../../base/escape.ts';
+import { describeValue, type Problems } from '../errors/problem.ts';
+import { parseDuration, parsePercentage, parseRate, parseSize } from '../language/quantities.ts';
+import { isRawMap, type RawMap } from '../syntax/raw.ts';
+import type { Path } from '../syntax/tree.ts';
 import { expandRange, isRange, parseRange, valueAt } from './range.ts';
 
-/** One edit of the scenario, and where the study has its value. */
+/** One edit of the scenario, and where the file has its value. */
 export interface Edit {
   readonly path: string;
   readonly value: unknown;
@@ -43,17 +43,20 @@ export interface Factor {
   readonly levelAt: (place: number) => Level;
 }
 
-/** Columns of the results. */
-const RESERVED_NAMES: readonly string[] = ['seed', 'fingerprint', 'events'];
-const HINT = 'repeat: 20 gives each cell 20 runs with other seeds';
+/** Only a design other than the grid can draw values from a range without a step. */
+interface Design {
+  readonly kind: string;
+}
+
+/** Each level of each factor is combined with all others. */
+export const GRID: Design = { kind: 'grid' };
+
+/** The key under which a study lists its scenarios. They are a factor too. */
+export const SCENARIO_FACTOR = 'scenario';
 
 /** Null if problems were added. */
 export function parseFactor(name: string, written: unknown, design: Design, problems: Problems): Factor | null {
   const at: Path = ['vary', name];
-  if (RESERVED_NAMES.includes(name)) {
-    problems.key(at, name, 'a name that the results do not use for something else', HINT);
-    return null;
-  }
   if (Array.isArray(written) || isRange(written))
     return parsePathFactor(name, { path: name, value: written, at }, design, problems);
   if (!isRawMap(written) || Object.keys(written).length === 0) {
@@ -117,4 +120,23 @@ function numericValue(value: unknown): number | null {
   if (typeof value === 'number') return value;
   if (typeof value !== 'string') return null;
   return parseDuration(value) ?? parseRate(value) ?? parsePercentage(value) ?? parseSize(value);
+}
+
+/** Whether the edit removes an entry of a list, such as one fault. Null would leave an invalid entry there. */
+export function removesEntry({ path, value }: Pick<Edit, 'path' | 'value'>): boolean {
+  return value === null && /^(faults|script|churn|workload)\.\d+$/.test(path);
+}
+
+export function toOverride({ path, value }: Pick<Edit, 'path' | 'value'>): string {
+  if (removesEntry({ path, value })) return `${path}=`;
+  const text = typeof value === 'string' ? stringify(value, { lineWidth: 0 }).trim() : JSON.stringify(value);
+  return `${path}=${text}`;
+}
+
+/** All combinations of one level of each factor. */
+export function combineLevels(factors: readonly Factor[]): readonly (readonly Level[])[] {
+  return factors.reduce<readonly Level[][]>(
+    (all, factor) => all.flatMap((levels) => factor.levels.map((level) => [...levels, level])),
+    [[]],
+  );
 }

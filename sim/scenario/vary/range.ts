@@ -1,8 +1,8 @@
 /** Ranges of quantities, whatever their unit: `{ from: 1s, to: 9s, step: 2s }`. */
 
-import { describeValue, type Problems } from '../../sim/scenario/errors/problem.ts';
-import { isRawMap, type RawMap } from '../../sim/scenario/syntax/raw.ts';
-import type { Path } from '../../sim/scenario/syntax/tree.ts';
+import { describeValue, type Problems } from '../errors/problem.ts';
+import { isRawMap, type RawMap } from '../syntax/raw.ts';
+import type { Path } from '../syntax/tree.ts';
 
 export interface Range {
   readonly low: number;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { parseFactor } from '../../../extensions/study/factors.ts';
-import { Problems } from '../../../sim/scenario/errors/problem.ts';
+import { Problems } from '../../../../sim/scenario/errors/problem.ts';
+import { parseFactor } from '../../../../sim/scenario/vary/factors.ts';
 
 const factorFor = (written: unknown) => parseFactor('a', written, { kind: 'random', cells: 1 }, new Problems('a.yaml'));
 

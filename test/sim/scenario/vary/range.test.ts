@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { expandRange, isRange, valueAt } from '../../../extensions/study/range.ts';
+import { expandRange, isRange, valueAt } from '../../../../sim/scenario/vary/range.ts';
 
 describe('a range', () => {
   test('has both ends', () => {
