@@ -1,6 +1,8 @@
 /** What a scenario can ask for, and a live network cannot do. */
+
 import { dequal } from 'dequal';
 import { listHostedCode } from '../../sim/contract/hosting.ts';
+import { hasLedger } from '../../sim/contract/ledger.ts';
 import type { Action, NetworkPlan, Plan, SourceLocation } from '../../sim/scenario/plan.ts';
 import { QUIET_NETWORK } from '../../sim/scenario/planning/defaults.ts';
 
@@ -38,6 +40,7 @@ export function findRefusals({ system, actions, faultRates, network, processing 
     if (action.kind === 'crash' && action.moment) return [refuse('a crash with "when"', place)];
     return 'afterEvent' in timed && timed.afterEvent !== null ? [refuse('an action with "after-event"', place)] : [];
   });
+  if (hasLedger(system)) faults.push(refuse('"publishFile"'));
   if (processing !== undefined) faults.push(refuse('the service times of "processing"'));
   return [...faults, ...listNetworkFaults(network).map((key) => refuse(`"network.${key}"`))];
 }

@@ -1,7 +1,9 @@
+import { hasLedger } from '../../contract/ledger.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { Stream } from '../../random/stream.ts';
 import { COMMON_REQUEST, findPeerRole, listWrittenFiles, resolveOperation } from '../../scenario/common-names.ts';
-import type { Selector } from '../../scenario/plan.ts';
+import type { CommonOperation, Selector } from '../../scenario/plan.ts';
+import type { FileCall } from '../judge/ledger.ts';
 import type { SnapshotOf } from '../part.ts';
 import { EnginePart } from '../part.ts';
 import type { ProcessRecord } from '../processes/process-record.ts';
@@ -65,10 +67,32 @@ export class FileRequests<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   /** The arguments of the system's operation, with a drawn file unless the scenario gives one. */
-  drawFile(args: Arguments, index: (n: number) => number): Arguments {
-    const { files, plan } = this;
-    if (Object.keys(args).length > 0 || files.length === 0) return args;
-    return resolveOperation(plan.system, COMMON_REQUEST, { file: files[index(files.length)] }).arguments;
+  drawFile(written: CommonOperation & { readonly arguments: Arguments }, index: (n: number) => number): Arguments {
+    const { system, config } = this.plan;
+    const [file = this.drawName(written, index)] = Object.values(written.arguments);
+    if (file === undefined) return {};
+    const named = resolveOperation(system, COMMON_REQUEST, { file }).arguments;
+    return written.publishes ? { ...named, ...system.publishing?.arguments?.(config) } : named;
+  }
+
+  private drawName(
+    { publishes, latest = Infinity }: CommonOperation,
+    index: (n: number) => number,
+  ): string | undefined {
+    const { files, plan, engine } = this;
+    if (!hasLedger(plan.system)) return files.length === 0 ? undefined : files[index(files.length)];
+    return publishes ? engine.ledger.nameNewFile() : engine.ledger.drawFile(latest, index);
+  }
+
+  /**
+   * A client makes this common operation, whether or not its process accepts it.
+   * @returns null if there is no file to request yet.
+   */
+  announce({ publishes }: CommonOperation, args: Arguments): FileCall | null {
+    const [file] = Object.values(args);
+    if (typeof file !== 'string') return null;
+    if (publishes) this.engine.ledger.announce(file);
+    return { file, publishes: publishes === true };
   }
 
   snapshot() {

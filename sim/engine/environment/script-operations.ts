@@ -22,7 +22,7 @@ export function drawOperation<P extends ProtocolTypes>(
     return { ...action, node: narrowToClients(action.node, engine.plan.system.operations[action.name], engine) };
   const { requests } = engine.environment.workloads;
   const random = engine.streams.named(`scripted request ${index}`);
-  const args = requests.drawFile(action.arguments, (n) => random.int(n));
+  const args = requests.drawFile(action, (n) => random.int(n));
   return { ...action, arguments: args, node: requests.drawPeers(action.node, random) };
 }
 
@@ -41,12 +41,15 @@ export function issueOperations<P extends ProtocolTypes>(
 
 function issueAt<P extends ProtocolTypes>(
   issuer: ProcessRecord<P>,
-  { name, arguments: args, isCommon }: OperationAction,
+  action: OperationAction,
   tally: FaultTally,
   engine: Engine<P>,
 ): boolean {
   const { plan, members, world, judgeState, streams } = engine;
+  const { name, arguments: args, isCommon } = action;
   const { address, live } = issuer;
+  const call = isCommon ? engine.environment.workloads.requests.announce(action, args) : undefined;
+  if (call === null) return noteImpossible(tally, 'no file had been published');
   const spec = plan.system.operations[name];
   if (!live || spec.issuable?.(issuer) === false || (isCommon && spec.isReady?.(issuer) === false)) {
     const why = live ? `${issuer.name} cannot do that now` : `${issuer.name} was not running`;
@@ -59,6 +62,6 @@ function issueAt<P extends ProtocolTypes>(
   const draw = { world, judged: judgeState, issuer: address, random: streams.faults, index };
   const operation = engine.recordOrReplay(`question ${address}`, spec.make(args, draw));
   if (operation === null) return noteImpossible(tally, 'no operation was possible');
-  engine.operations.issue(spec, operation, address, true);
+  engine.operations.issue(spec, operation, address, true, call);
   return true;
 }

@@ -35,7 +35,7 @@ export class RequestMetrics<P extends ProtocolTypes> extends EnginePart<P> {
     return isSample(value, name) ? value : undefined;
   }
 
-  private canConnect(client: Address, server: Address): boolean {
+  canConnect(client: Address, server: Address): boolean {
     const { network, members, processes, natFilter } = this.engine;
     if (processes[server].status !== 'up') return false;
     if (members.shareHost(client, server)) return true;
