@@ -9,6 +9,7 @@ import { decodeText } from '../sim/files/text.ts';
 import { nearest } from '../sim/scenario/errors/nearest.ts';
 import { isTooLong, MAX_DATA_LENGTH, MAX_TEXT_LENGTH } from '../sim/scenario/language/bounds.ts';
 import { similarNames } from './find.ts';
+import { noteInput } from './inputs.ts';
 import { describeError, InputError, orNull, tryOrExplain } from './process/errors.ts';
 import { portableJoin, portableRelative } from './process/paths.ts';
 import { commandName, type Env, resolveUserPath } from './process/user.ts';
@@ -19,6 +20,7 @@ import { commandName, type Env, resolveUserPath } from './process/user.ts';
  */
 export function readBytes(path: string, maxBytes: number): Buffer {
   const file = openSync(path, 'r');
+  noteInput(path);
   try {
     const { size } = fstatSync(file);
     if (size > maxBytes) throw tooLarge(maxBytes);

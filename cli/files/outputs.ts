@@ -5,30 +5,25 @@
  */
 import { accessSync, constants } from 'node:fs';
 import { dirname, sep } from 'node:path';
+import { getInputs } from '../../loader/inputs.ts';
 import { describeWriteFailure, InputError, orNull, tryOrExplain } from '../../loader/process/errors.ts';
 import { resolveUserPath } from '../../loader/process/user.ts';
 import { escapeLine } from '../../sim/base/escape.ts';
 import type { Shell } from '../shell/shell.ts';
 import { ask } from '../shell/terminal.ts';
-import { type OutputTarget, resolveTarget, statOrNull } from './target.ts';
+import { isAmong, isSameFile, type OutputTarget, resolveTarget, statOrNull } from './target.ts';
 
 export class Outputs {
   private readonly shell: Shell;
   private readonly force: boolean;
-  /** Files that must not be replaced, and what each of them is. */
-  private readonly protectedFiles: { readonly file: string; readonly is: string }[];
+  private readonly inputs = getInputs();
+  /** The outputs so far, and what each of them is. */
+  private readonly protectedFiles: { readonly file: string; readonly kind: string }[] = [];
 
-  /** @param reads the input files, by their description: `{ 'the scenario itself': 'a.yaml' }`. */
-  constructor(
-    reads: Readonly<Record<string, string | undefined>>,
-    { force = false }: { readonly force?: boolean | undefined },
-    shell: Shell,
-  ) {
+  /** Load the inputs before you reserve an output, so that a clash is refused before the run. */
+  constructor({ force = false }: { readonly force?: boolean | undefined }, shell: Shell) {
     this.shell = shell;
     this.force = force;
-    this.protectedFiles = Object.entries(reads).flatMap(([is, path]) =>
-      path === undefined ? [] : [{ is, file: resolveTarget(path, shell.env).file }],
-    );
   }
 
   /**
@@ -49,14 +44,16 @@ export class Outputs {
   resolve(path: string, kind: string, where = ''): OutputTarget {
     const target = resolveTarget(path, this.shell.env);
     if (target.holds === 'other') return target;
-    const other = this.protectedFiles.find(({ file, is }) => is !== describeOutput(kind) && isSame(file, target.file));
-    if (other !== undefined) throw new InputError(`${where}${path} is ${other.is}`);
-    return target;
+    const other = this.protectedFiles.find((each) => each.kind !== kind && isSameFile(each.file, target.file));
+    if (other !== undefined) throw new InputError(`${where}${path} is the ${other.kind} of this run`);
+    const isInput = () => isAmong(target.file, this.inputs);
+    if (isInput()) throw new InputError(`${where}${path} is an input of this command`);
+    return { ...target, isInput };
   }
 
   /** Protects the file from all later outputs. */
   protect({ file }: OutputTarget, kind: string): void {
-    this.protectedFiles.push({ file, is: describeOutput(kind) });
+    this.protectedFiles.push({ file, kind });
   }
 
   private async confirmReplace({ path }: OutputTarget, option: string): Promise<void> {
@@ -86,14 +83,4 @@ const isWritable = (file: string): boolean => orNull(() => accessSync(file, cons
 /** False without a terminal. */
 export async function confirm(question: string, { terminal }: Shell): Promise<boolean> {
   return terminal !== null && /^y(es)?$/i.test(await ask(`${question} [y/N] `, terminal));
-}
-
-function describeOutput(what: string): string {
-  return `the ${what} of this run`;
-}
-
-/** One file can have several names without symbolic links: upper and lower case, or hard links. */
-function isSame(a: string, b: string): boolean {
-  const [one, other] = [statOrNull(a), statOrNull(b)];
-  return a === b || (one !== null && other !== null && one.ino === other.ino && one.dev === other.dev);
 }

@@ -16,6 +16,8 @@ export interface OutputTarget {
   readonly version: Version;
   /** Whether the path's last name is a symbolic link. */
   readonly isLink: boolean;
+  /** Whether the command has read the file by now. Absent if the command means to replace its input. */
+  readonly isInput?: () => boolean;
 }
 
 export function resolveTarget(path: string, env: Env): OutputTarget {
@@ -54,4 +56,15 @@ const isLink = (path: string) => orNull(() => lstatSync(path))?.isSymbolicLink()
 
 export function statOrNull(path: string) {
   return orNull(() => statSync(path, { bigint: true }));
+}
+
+/** One file can have several names without symbolic links: upper and lower case, or hard links. */
+export function isSameFile(a: string, b: string): boolean {
+  const [one, other] = [statOrNull(a), statOrNull(b)];
+  return a === b || (one !== null && other !== null && one.ino === other.ino && one.dev === other.dev);
+}
+
+/** Whether a file exists, and is one of these. */
+export function isAmong(file: string, others: Iterable<string>): boolean {
+  return statOrNull(file) !== null && [...others].some((other) => isSameFile(file, other));
 }

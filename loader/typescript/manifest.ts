@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { type PathConditions, type PathConditionsMap, resolveExports, resolveImports } from 'resolve-pkg-maps';
+import { noteInput } from '../inputs.ts';
 
 /** A package may have other files for `import` than for `require`. */
 export type ImportKind = 'import' | 'require';
@@ -42,6 +43,7 @@ export function mapSpecifier(specifier: string, importer: string, kind: ImportKi
 function findManifest(path: string, folder: string, parse: typeof parseManifest): Manifest | null {
   const file = join(folder, path);
   if (!existsSync(file)) return dirname(folder) === folder ? null : findManifest(path, dirname(folder), parse);
+  noteInput(file);
   try {
     return { ...parse(readFileSync(file, 'utf8')), folder: dirname(file) };
   } catch {

@@ -34,7 +34,7 @@ export async function submit(recorded: LoadedRecording, options: ReplayOptions, 
   if (challenge !== undefined && !titles.includes(challenge))
     throw invalidOption('--challenge', challenge, escapeLine(titles.join(', ')) || 'none: this run has no challenges');
   const changed = options.branch === undefined ? null : loadBranch(options.branch, recording, shell);
-  const outputs = new Outputs({ 'the recording itself': file, 'your branch': options.branch }, options, shell);
+  const outputs = new Outputs(options, shell);
   const place = await outputs.reserve('--submit', path, 'submission');
   const lesson = createLesson(recording, scenario.title, plan.system);
   const progress = openingProgress(recording, loadProgress(lesson, shell.env));

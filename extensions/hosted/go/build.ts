@@ -7,6 +7,7 @@ import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { evictOldest, findCacheFolder, storeInCache } from '../../../loader/disk/cache.mjs';
+import { noteInput } from '../../../loader/inputs.ts';
 import { orNull } from '../../../loader/process/errors.ts';
 import { ProgramError } from '../program.ts';
 import { writeOverlay } from './overlay.ts';
@@ -48,6 +49,7 @@ function planBuild(path: string) {
   const { mains, helpers } = listSources(folder);
   const main = isFolder ? chooseMain(folder, mains) : basename(path);
   const toolchain = findToolchain(folder);
+  for (const name of fs.globSync(['**/*.go', 'go.{mod,sum}'], { cwd: folder })) noteInput(join(folder, name));
   // A folder of exercises has several programs, and its other files may belong to any of them.
   const isOnlyProgram = mains.length === 1 && mains[0] === main;
   const together = [main, ...helpers.filter((file) => file !== main)];

@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import { noteInput } from '../../../loader/inputs.ts';
 import { HASH_SEEDS } from '../machine.ts';
 import type { Program } from '../program.ts';
 import { isInterpretedBy, readShebang } from '../shebang.ts';
@@ -28,6 +29,7 @@ export function loadPythonProgram(path: string, args: readonly string[] = [], li
   const common = { file, args, isUnbuffered, limitMs };
 
   const files = listFiles(getServer(python.path), { ...common, program: '', seed: 0, listsFiles: true });
+  for (const each of files) noteInput(each);
   const others = files
     .filter((other) => other !== file)
     .map((other) => `${basename(other)} ${other.endsWith('.py') ? hashSource(other) : hashFile(other)}`);

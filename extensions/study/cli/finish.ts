@@ -6,7 +6,7 @@ import type { Shell } from '../../../cli/shell/shell.ts';
 import { escapeLine } from '../../../sim/base/escape.ts';
 import { compareWithPublished } from '../comparison.ts';
 import type { Results } from '../results.ts';
-import { type FinishedStudy, findReplacedCopies, listLeftovers, writeResults } from './folder.ts';
+import { type FinishedStudy, findReplacedCopies, hasFinishedStudy, listLeftovers, writeResults } from './folder.ts';
 import { type JournalLine, readJournals, studyJournal, toJournalLine } from './journal.ts';
 
 const BUSY_FOLDER = `warning: another study has used this folder meanwhile. The journal keeps its runs, but these results replace its files
@@ -20,24 +20,35 @@ export async function finishStudy(
   lines: readonly JournalLine[],
   shell: Shell,
 ): Promise<ExitCode> {
-  await saveStudy(folder, finished, lines, shell);
+  await folder.exclusively(() => saveStudy(folder, finished, lines, shell));
   shell.err.write(`${escapeLine(folder.path)}/report.html has the plots; open it in a browser\n`);
   return exitCodeFor(finished.results);
 }
 
-/** Writes the results of the runs so far. @param lines what the journal had before. */
-export async function saveStudy(
+/** Writes the results of the runs so far, unless they would replace those of a finished study. */
+export async function saveInterrupted(
   folder: OutputFolder,
   finished: FinishedStudy,
   lines: readonly JournalLine[],
   shell: Shell,
 ): Promise<void> {
+  const path = escapeLine(folder.path);
   await folder.exclusively(async () => {
-    if (Object.keys(findReplacedCopies(folder, finished)).length > 0) shell.err.write(BUSY_FOLDER);
-    // The journal comes first: its migration reads the citation, which is replaced next.
-    saveJournal(folder, finished, lines, shell);
-    await writeResults(folder, finished, shell);
+    if (hasFinishedStudy(folder)) {
+      shell.err.write(`${path} keeps the results of its finished study. Only the journal has the new runs.\n`);
+      return;
+    }
+    await saveStudy(folder, finished, lines, shell);
+    shell.err.write(`${path}/report.html has the runs so far.\n`);
   });
+}
+
+/** The caller must hold the folder's lock. */
+async function saveStudy(folder: OutputFolder, finished: FinishedStudy, lines: readonly JournalLine[], shell: Shell) {
+  if (Object.keys(findReplacedCopies(folder, finished)).length > 0) shell.err.write(BUSY_FOLDER);
+  // The journal comes first: its migration reads the citation, which is replaced next.
+  saveJournal(folder, finished, lines, shell);
+  await writeResults(folder, finished, shell);
 }
 
 /** Call it before the results are printed, so that they stay on the screen. */

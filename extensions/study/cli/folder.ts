@@ -8,6 +8,7 @@ import { InputError } from '../../../loader/process/errors.ts';
 import { portableJoin } from '../../../loader/process/paths.ts';
 import packageJson from '../../../package.json' with { type: 'json' };
 import { escapeHtml } from '../../../sim/base/escape.ts';
+import { counted } from '../../../sim/base/format.ts';
 import { decodeTextLossy } from '../../../sim/files/text.ts';
 import { csvText } from '../../../sim/report/csv.ts';
 import { encodeRun } from '../../web/browser/link.ts';
@@ -31,7 +32,21 @@ import { curveRows, differenceRows, estimateRows, runsParquet } from './tables.t
 export interface FinishedStudy extends LoadedStudy {
   readonly results: Results;
   readonly code: string;
+  readonly prepared: PreparedFolder;
 }
+
+export interface PreparedFolder {
+  /** The copies that are still to be written, because those of a finished study have their names. */
+  readonly deferred: Copies;
+  /** What the files with the names of the copies said before the first run. */
+  readonly before: Copies;
+}
+
+/** It stands beside the results of an interrupted study. */
+const INCOMPLETE = 'INCOMPLETE.txt';
+
+export const hasFinishedStudy = (folder: OutputFolder): boolean =>
+  folder.read('results.csv') !== null && folder.read(INCOMPLETE) === null;
 
 /** The folder for a study, if the user names none. */
 export function defaultFolder(file: string): string {
@@ -39,28 +54,41 @@ export function defaultFolder(file: string): string {
 }
 
 /**
- * Writes the copies before the first run, so that a journal always has its study beside it.
+ * Writes the copies before the first run, so that a journal has its study beside it. A finished study
+ * keeps its own copies, until the new one is complete.
  * @param shard null if the command will also write the results.
  * @throws InputError before any change, if one of the user's files is in the way.
  */
-export async function prepareFolder(folder: OutputFolder, loaded: LoadedStudy, shard: Shard | null, { env }: Shell) {
+export async function prepareFolder(
+  folder: OutputFolder,
+  loaded: LoadedStudy,
+  shard: Shard | null,
+  { env }: Shell,
+): Promise<PreparedFolder> {
   const copies = createCopies(loaded);
   // A file of the user that says the same can serve as the copy, and keeps its comments.
   const files = Object.entries(copies).filter(
     ([name, text]) => folder.owns(name) || normalizeYaml(readText(folder, name)) !== normalizeYaml(text),
   );
-  const journal = journalName(shard);
-  if (!isJournal(readFirstLine(portableJoin(folder.path, journal), env))) files.push([journal, '']);
-  await folder.reserve([...files.map(([name]) => name), ...(shard === null ? listResultFiles(loaded) : [])]);
-  await folder.exclusively(() => folder.write(Object.fromEntries(files)));
+  const name = journalName(shard);
+  const journal = isJournal(readFirstLine(portableJoin(folder.path, name), env)) ? {} : { [name]: '' };
+  const due = Object.fromEntries(files);
+  await folder.reserve([...Object.keys({ ...due, ...journal }), ...(shard === null ? listResultFiles(loaded) : [])]);
+  return folder.exclusively(async () => {
+    const isTaken = hasFinishedStudy(folder);
+    await folder.write(isTaken ? journal : { ...due, ...journal });
+    const before = Object.fromEntries(Object.keys(copies).map((name) => [name, readText(folder, name)]));
+    return { deferred: isTaken ? due : {}, before };
+  });
 }
 
 const readText = (folder: OutputFolder, name: string) => decodeTextLossy(folder.read(name) ?? new Uint8Array());
 
 /** The copies that another study has replaced since `prepareFolder`. */
-export function findReplacedCopies(folder: OutputFolder, loaded: LoadedStudy): Copies {
-  const copies = Object.entries(createCopies(loaded));
-  return Object.fromEntries(copies.filter(([name, text]) => readText(folder, name) !== text && folder.owns(name)));
+export function findReplacedCopies(folder: OutputFolder, finished: FinishedStudy): Copies {
+  const isReplaced = ([name, text]: [string, string]) =>
+    ![text, finished.prepared.before[name]].includes(readText(folder, name)) && folder.owns(name);
+  return Object.fromEntries(Object.entries(createCopies(finished)).filter(isReplaced));
 }
 
 /** The files of `writeResults`. @param plots by default, all that the study may draw. */
@@ -74,6 +102,7 @@ function listResultFiles({ study }: LoadedStudy, plots?: readonly Panel[]): read
 /** The files that an earlier study has left in the folder. They stay, because a paper may use them. */
 export function listLeftovers(folder: OutputFolder, loaded: FinishedStudy): readonly string[] {
   const current = new Set([
+    INCOMPLETE,
     ...Object.keys(createCopies(loaded)),
     ...listResultFiles(loaded, listPlots(loaded.results)),
   ]);
@@ -88,7 +117,13 @@ export async function writeResults(folder: OutputFolder, finished: FinishedStudy
   const { version } = packageJson;
   const links = await Promise.all(results.cells().map((cell) => linkTo(cell, finished)));
   const curves = buildCurves(results);
+  const missing = results.missing().length;
   const files = {
+    // It comes first, so that no kill leaves a part of the results without it.
+    ...(missing > 0 && {
+      [INCOMPLETE]: `These results lack ${counted(missing, 'run')}. The same command continues the study.\n`,
+    }),
+    ...finished.prepared.deferred,
     ...findReplacedCopies(folder, finished),
     'results.csv': csvText(estimateRows(results)),
     'differences.csv': csvText(differenceRows(results)),
@@ -100,6 +135,7 @@ export async function writeResults(folder: OutputFolder, finished: FinishedStudy
     'report.html': reportHtml({ results, links, code, style: await loadAsset('./extensions/web/browser/page.css') }),
   };
   await folder.write(files);
+  if (missing === 0) folder.remove(INCOMPLETE);
 }
 
 /** The HTML file that the points of the plots link to. A system that needs Node still gets its results. */

@@ -14,10 +14,9 @@ import { writePage } from './write.ts';
 
 export async function page(name: string, options: PageOptions, shell: Shell): Promise<ExitCode> {
   const file = resolveLesson(name, shell.env);
-  const outputs = new Outputs({ 'the file itself': file }, options, shell);
-  const target = await outputs.reserve('--out', options.out, 'page');
   const isRecorded = listChanges(options).length === 0 && isRecording(file, shell.env);
   const run = await (isRecorded ? loadPlayableRecording(file, shell) : loadSource(file, options, shell));
+  const target = await new Outputs(options, shell).reserve('--out', options.out, 'page');
   if ('recording' in run && !isLecture(run.recording)) warnOfUnusedParts(file, run.recording, 'a lesson', shell);
   if (target !== null) await writePage(run, target, shell);
   return EXIT.ok;

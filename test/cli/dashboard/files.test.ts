@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { dashboardFiles, reportRecorded } from '../../../cli/dashboard/files.ts';
 import { Outputs } from '../../../cli/files/outputs.ts';
 import { resolveTarget } from '../../../cli/files/target.ts';
+import { noteInput, withInputs } from '../../../loader/inputs.ts';
 import { InputError } from '../../../loader/process/errors.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
@@ -27,7 +28,7 @@ describe('a recording', () => {
             originOf(GOSSIP),
             record ? resolveTarget(record, env) : null,
             null,
-            new Outputs({}, {}, shell),
+            new Outputs({}, shell),
             shell,
           );
         expect([filesFor().recordings.record, filesFor('mine').recordings.record]).toEqual([null, 'mine']);
@@ -52,13 +53,16 @@ describe('saving', () => {
     const recorder = new Recorder(new Simulation(planFrom(GOSSIP)), originOf(GOSSIP));
     await inShell(async (shell) => {
       const { scenario, seed, overrides } = originOf(GOSSIP);
-      const outputs = new Outputs({ 'the scenario itself': at('a.yaml') }, {}, shell);
+      const outputs = withInputs(() => {
+        noteInput(at('a.yaml'));
+        return new Outputs({}, shell);
+      });
       const files = dashboardFiles({ scenario, seed, overrides }, null, null, outputs, shell);
       expect(files.save(at('branch.yaml'), 'one', false)).toBe(true);
       expect(files.save(at('branch.yaml'), 'two', false)).toBe(false);
       expect(readFileSync(at('branch.yaml'), 'utf8')).toBe('one');
       expect(files.save(at('branch.yaml'), 'two', true)).toBe(true);
-      expect(() => files.save(at('a.yaml'), '', true)).toThrow(`${at('a.yaml')} is the scenario itself`);
+      expect(() => files.save(at('a.yaml'), '', true)).toThrow(`${at('a.yaml')} is an input of this command`);
       expect(() => files.save(at('none/a.yaml'), '', true)).toThrow(`${at('none/a.yaml')}: there is no such directory`);
       const { exists, open } = files.recordings;
       expect([exists(at('branch.yaml')), exists(at('new.recording'))]).toEqual([true, false]);

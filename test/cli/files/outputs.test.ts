@@ -21,7 +21,7 @@ describe('the place of an output', () => {
   test('may be a device twice, and an earlier file of the same kind', async () => {
     needs('a POSIX system');
     await withShell(async (shell) => {
-      const outputs = new Outputs({ 'the input': at('old'), 'no input': undefined }, {}, shell);
+      const outputs = new Outputs({}, shell);
       for (const kind of ['trace', 'table']) await outputs.reserve('--out', '/dev/null', kind);
       await outputs.reserve('--out', at('new'), 'recording');
       expect(outputs.resolve(at('new'), 'recording').holds).toBe('nothing');
@@ -36,7 +36,7 @@ describe('the place of an output', () => {
     ['', false],
   ])('is replaced after the answer "%s": %s', async (answer, agrees) => {
     const { result } = await withShell((shell) =>
-      new Outputs({}, {}, answering(shell, [answer])).reserve('--out', at('old'), 'page').catch(() => null),
+      new Outputs({}, answering(shell, [answer])).reserve('--out', at('old'), 'page').catch(() => null),
     );
     expect(result !== null).toBe(agrees);
   });

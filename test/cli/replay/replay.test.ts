@@ -91,7 +91,7 @@ describe('--record', () => {
 
   test.each([
     ['none/a.recording', 'there is no such directory'],
-    ['patience.yaml', 'is the scenario itself'],
+    ['patience.yaml', 'is an input of this command'],
     ['.', 'it is a directory'],
     ['/dev/null', 'it is not a file'],
   ])('refuses %s before the run', async (target, reason) => {

@@ -284,7 +284,7 @@ describe('with a small scenario', () => {
     ['--record a --page a', '--page: a is the recording of this run'],
     ['--page a --histogram a', '--histogram: a is the page of this run'],
     ['--histogram a --gauges a', '--gauges: a is the table of histograms of this run'],
-    ['--force --trace few.yaml', '--trace: few.yaml is the scenario itself'],
+    ['--force --trace few.yaml', '--trace: few.yaml is an input of this command'],
   ])('%s is refused', async (options, message) => {
     expect(await outputOf(`few.yaml ${options}`, { env })).toBe(`! ${message}\n[exit 2]`);
   });

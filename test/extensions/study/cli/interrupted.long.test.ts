@@ -1,5 +1,5 @@
 /** The commands `study` and `verify --sample` with journals that lack runs, or have strange ones. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { codeHash } from '../../../../cli/cores/code-hash.ts';
@@ -51,6 +51,30 @@ describe('a study that is interrupted', () => {
     writeFolder('shard', [ALL[0]]);
     const outcome = await command('study small.yaml --out shard --workers 1 --quiet --shard 1/1', AT_ONCE);
     expect(outcome).toEqual({ code: 130, out: '', err: CONTINUES });
+  });
+
+  test('leaves the files of a finished study as they are, until it is complete', async () => {
+    const read = (name: string) => readFileSync(pathOf('kept', name), 'latin1');
+    const readAll = () => readdirSync(pathOf('kept')).map((name) => [name, read(name)]);
+    writeFolder('kept', ALL);
+    await command('study small.yaml --out kept --workers 1 --quiet');
+    const finished = readAll();
+    const longer = 'study small.yaml --out kept --workers 1 --quiet --repeat 5';
+    expect((await command(longer, AT_ONCE)).err).toContain('kept keeps the results of its finished study');
+    expect(readAll()).toEqual(finished);
+    expect((await command(longer)).err).not.toContain('warning: another study');
+    expect(read('study.yaml')).toContain('repeat: 5');
+  });
+
+  test('says so in its folder, and renews its results each time, until it is complete', async () => {
+    const line = 'study small.yaml --out parts --workers 1 --quiet';
+    for (const count of [1, 3]) {
+      writeFolder('parts', ALL.slice(0, count));
+      await command(line, AT_ONCE);
+      expect(readFileSync(pathOf('parts/INCOMPLETE.txt'), 'utf8')).toContain(`lack ${8 - count} runs`);
+    }
+    expect((await command(line)).code).toBe(0);
+    expect(existsSync(pathOf('parts/INCOMPLETE.txt'))).toBe(false);
   });
 
   test('links each cell to the run in its middle, or to the first seed', async () => {
