@@ -35,7 +35,9 @@ export function parseOperation(line: string): TypedOperation | string {
     if (word.startsWith('=')) return 'write name=value without spaces';
     if (name === undefined) continue;
     const text = word.slice(name.length + 1);
-    named[name] = parseValue(text);
+    const value = parseValue(text);
+    // `1E3` and `0010` may be names, and the number would lose them.
+    named[name] = typeof value === 'number' && String(value) !== text ? text : value;
     if (named[name] === undefined) return `${name}: found ${text}, expected a number, a word, "a text" or [a, list]`;
   }
   return { operation, arguments: named, positional: words.filter((word) => findArgumentName(word) === undefined) };
@@ -52,6 +54,13 @@ function parseValue(text: string): unknown {
   }
 }
 
+/** A name may look like a number, so only the argument's schema can tell which was meant. */
+function listReadings(value: unknown): readonly unknown[] {
+  if (typeof value === 'number' || typeof value === 'boolean') return [value, String(value)];
+  if (Array.isArray(value)) return [value, value.map(String)];
+  return typeof value === 'string' && typeof parseValue(value) === 'number' ? [value, parseValue(value)] : [value];
+}
+
 /**
  * Gives each positional value to the first free argument that accepts it: `lookup 54` has a key, and
  * `lookup dog.jpg` a name. A list takes all values that are left, and so does a text at the end.
@@ -59,15 +68,21 @@ function parseValue(text: string): unknown {
  */
 export function nameArguments(
   schema: System['operations'][string]['arguments'],
-  named: Arguments,
+  given: Arguments,
   positional: readonly string[],
 ): Arguments | string {
+  const accepts = (name: string, value: unknown) => schema.shape[name]?.safeParse(value).success === true;
+  const named = Object.fromEntries(
+    Object.entries(given).map(([name, value]) => [
+      name,
+      listReadings(value).find((each) => accepts(name, each)) ?? value,
+    ]),
+  );
   if (positional.length === 0) return named;
   const [word, ...rest] = positional;
   const free = Object.keys(schema.shape).filter((name) => !Object.hasOwn(named, name));
   const [first] = free;
   if (first === undefined) return `found ${word}, expected no further argument`;
-  const accepts = (name: string, value: unknown) => schema.shape[name].safeParse(value).success;
   const values = positional.map((each) => parseValue(each) ?? each);
   const [value] = values;
   if (!accepts(first, value) && accepts(first, values)) return { ...named, [first]: values };

@@ -12,8 +12,8 @@ const DELAYS = '0,10\n10,0\n';
 const FILES = {
   'delays.csv': DELAYS,
   'results.csv': DELAYS,
-  'data.yaml': 'system: chord\nnodes: 2\nduration: 1s\nnetwork: { matrix: delays.csv }\n',
-  'clash.yaml': 'system: chord\nnodes: 2\nduration: 1s\nnetwork: { matrix: results.csv }\n',
+  'data.yaml': 'system: chord\nnodes: 2\nduration: 1s\nnetwork: { matrix: { file: delays.csv } }\n',
+  'clash.yaml': 'system: chord\nnodes: 2\nduration: 1s\nnetwork: { matrix: { file: results.csv } }\n',
   'own.yaml': 'system: own\nnodes: 1\nduration: 1s\n',
   'name.ts': "export const name = 'own';\n",
   'system.ts': `import { hosted } from 'peerscope/hosted';

@@ -8,8 +8,9 @@ import { sumOf } from '../../base/collections.ts';
 import type { Problems } from '../errors/problem.ts';
 import { isTooLong } from '../language/bounds.ts';
 import { findSyntaxCause } from './cause.ts';
-import { createLocator, parseYaml, TWICE } from './document.ts';
+import { createLocator, parseYaml, readKey } from './document.ts';
 import { MAX_DEPTH, MAX_EXPANDED_MIB, MAX_YAML_NODES, TOO_DEEP } from './limits.ts';
+import { holdsName } from './spelling.ts';
 import {
   listTree,
   type MapEntry,
@@ -37,7 +38,7 @@ export function treeFromYaml(text: string, problems: Problems): Tree | null {
 /** Parses the value of `--set path=value`. */
 export function treeFromOverride(text: string, path: string, problems: Problems): Tree | null {
   const source: ValueSource = { kind: 'option', option: `--set ${path}` };
-  return isShortVersion(path, text.trim()) ? scalarTree(source, text.trim()) : parseTree(text, problems, () => source);
+  return parseTree(text, problems, () => source, path.split('.'));
 }
 
 /** Whether this is a version such as `0.10` in a scenario or a study. YAML would read the number 0.1. */
@@ -45,10 +46,18 @@ export function isShortVersion(path: string, written: string): boolean {
   return /^\d+\.\d+0$/.test(written) && /^((scenario\..+\.)?set\.|vary\.)?version(\.\d+)?$/.test(path);
 }
 
+/** Whether a number is meant as text, and would be another text as a number: `0010`, `1E3`. */
+function isText(path: Path, written: string, value: number): boolean {
+  if (written === String(value)) return false;
+  // Such a word may name a process in any selector. Where a number is wanted, the schema reads it as one.
+  const isPadded = /^0\d+$/.test(written) && path.at(-1) !== 'seed';
+  return isPadded || holdsName(path) || isShortVersion(pathText(path), written);
+}
+
 /** Later syntax errors mostly follow from the first. */
 const MAX_SYNTAX_ERRORS = 3;
 
-function parseTree(text: string, problems: Problems, locate: Locate): Tree | null {
+function parseTree(text: string, problems: Problems, locate: Locate, above: Path = []): Tree | null {
   const document = parseYaml(text);
   const errors = [...document.errors, ...document.warnings];
   // The value of an override has no key.
@@ -60,7 +69,7 @@ function parseTree(text: string, problems: Problems, locate: Locate): Tree | nul
   if (errors.length > 0) return null;
   const start = locate(0);
   if (document.contents === null) return scalarTree(start, null);
-  const converter = new Converter(locate, problems);
+  const converter = new Converter(locate, problems, above);
   const tree = converter.tree(document.contents, [], start, 1);
   return converter.failed ? null : tree;
 }
@@ -96,8 +105,11 @@ class Converter {
   private readonly anchors = new Map<string, Tree | null>();
   private readonly locate: Locate;
   private readonly problems: Problems;
+  /** The path of an override, below which its value stands. */
+  private readonly above: Path;
 
-  constructor(locate: Locate, problems: Problems) {
+  constructor(locate: Locate, problems: Problems, above: Path) {
+    this.above = above;
     this.locate = locate;
     this.problems = problems;
   }
@@ -127,7 +139,8 @@ class Converter {
     }
     if (node === null) return scalarTree(source, null);
     const { value, source: written = '' } = isScalar(node) ? node : {};
-    if (typeof value === 'number' && isShortVersion(pathText(path), written)) return scalarTree(source, written);
+    if (typeof value === 'number' && isText([...this.above, ...path], written, value))
+      return scalarTree(source, written);
     if (value === null || typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') {
       return scalarTree(source, value);
     }
@@ -140,17 +153,14 @@ class Converter {
       const keySource = this.sourceOf(pair.key, source);
       const key = this.key(pair, keySource, path);
       if (key === null) continue;
-      // `8: a` and `"8": b` are different keys in YAML, but the same key in a scenario.
-      if (entries.has(key)) this.refuse(keySource, [...path, key], TWICE);
       entries.set(key, { keySource, tree: this.tree(pair.value, [...path, key], keySource, depth + 1) });
     }
     return mapTree(source, entries);
   }
 
   private key(pair: Pair, source: ValueSource, path: Path): string | null {
-    const key = isScalar(pair.key) ? pair.key.value : pair.key;
+    const key = isScalar(pair.key) ? readKey(pair.key) : null;
     if (typeof key === 'string' && key !== '__proto__') return key;
-    if (typeof key === 'number' || typeof key === 'boolean') return String(key);
     this.refuse(source, path, 'a key must be a string or a number');
     return null;
   }

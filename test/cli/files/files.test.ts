@@ -105,7 +105,7 @@ describe('an output', () => {
     const args = ['../few.yaml', '--keys', '../keys', '--cast', 'a.cast', '--record', '../few.yaml', '--force'];
     writeFileSync(at('keys'), 'q\n');
     const { code, err } = await sim(args, { env: { INIT_CWD: at('below') } });
-    expect([code, err, textOf('few.yaml')]).toEqual([2, expect.stringContaining('the scenario itself'), SCENARIO]);
+    expect([code, err, textOf('few.yaml')]).toEqual([2, expect.stringContaining('an input of this command'), SCENARIO]);
   });
 
   it("of the dashboard goes to the user's folder", async () => {

@@ -143,7 +143,9 @@ function formatArgument(value: unknown = ''): string {
 /** As in a scenario: `5` is a number, `[a, b]` a list, and the rest is text. */
 function parseArgument(text: string): unknown {
   try {
-    return JSON.parse(text);
+    const value: unknown = JSON.parse(text);
+    // `1E3` may be a name. The operation's schema decides.
+    return typeof value === 'number' && String(value) !== text ? text : value;
   } catch {
     const [, list] = /^\[(.*)\]$/.exec(text) ?? [];
     return list?.split(',').map((item) => parseArgument(item.trim())) ?? text;

@@ -167,10 +167,11 @@ test.each([
     [{ ...ALL[0], code: 'old', version: '0.15.0', fingerprint: 'other' }, ...ALL],
     'changed since version 0.15.0',
   ],
-])('the terminal, the JSON and the page all mention %s', async (_, lines, caveat) => {
-  writeFolder('caveat', lines);
-  const study = (option: string) => command(`study small.yaml --out caveat --workers 1 ${option}`, AT_ONCE);
-  const outputs = [(await study('--quiet')).out, (await study('--json')).out, read('caveat/report.html')];
+])('the terminal, the JSON and the page all mention %s', async (what, lines, caveat) => {
+  const folder = what.replaceAll(' ', '-');
+  writeFolder(folder, lines);
+  const study = (option: string) => command(`study small.yaml --out ${folder} --workers 1 ${option}`, AT_ONCE);
+  const outputs = [(await study('--quiet')).out, (await study('--json')).out, read(`${folder}/report.html`)];
   for (const text of outputs) expect(text.replace(/\s+/g, ' ')).toContain(caveat);
 });
 

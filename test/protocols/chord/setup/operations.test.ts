@@ -29,6 +29,7 @@ describe('an operation is made', () => {
     ['upload', {}, byUpload(3), { file: file(3) }],
     ['upload', {}, byUpload(), null],
     ['upload', { file: 'a' }, byUpload(3), { file: { key: key('a'), name: 'a', bytes } }],
+    ['upload', { file: 'f3' }, { placed: [3, 4] }, { file: { key: 3, name: 'f3', bytes } }],
     ['download', {}, {}, null],
     ['download', {}, { placed: [3] }, { key: 3, name: 'f3' }],
     ['download', { file: 'a' }, {}, { key: key('a'), name: 'a' }],
