@@ -113,7 +113,7 @@ function isHeaderOf(above: Row, first: Row): boolean {
 
 /** `node1,node2` is a link if the next line has `node3`. */
 function hasUsualNames({ cells }: Row, next: Row | undefined): boolean {
-  const stemOf = (name: string) => name.replace(/\d+$/, '');
+  const stemOf = (name: string) => name.replace(/(?<!\d)\d+$/, '');
   return findPairOfNames(cells) >= 0 && next !== undefined && stemOf(cells[0]) !== stemOf(next.cells[0]);
 }
 

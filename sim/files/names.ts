@@ -62,6 +62,6 @@ export function isSummary(name: string): boolean {
 
 /** The words of a column's name, without brackets: `startTime (s)` has `start` and `time`. */
 export function wordsOf(name: string): readonly string[] {
-  const spaced = name.replace(/\(.*\)|\[.*\]/, '').replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2');
+  const spaced = name.replace(/^([^([]*)(?:\(.*\)|\[.*\])/, '$1').replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2');
   return spaced.toLowerCase().match(/\p{L}+|\d+/gu) ?? [];
 }

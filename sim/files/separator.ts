@@ -12,7 +12,9 @@ export function detectSeparator(lines: readonly string[]): Separator {
   const sample = lines
     .filter((line) => line.trim() !== '')
     .slice(0, SAMPLE_LINES)
-    .map((line) => line.replace(/"[^"]*"|\{.*\}/g, '_').replace(/([,;|])\s+/g, '$1'));
+    .map((line) =>
+      line.replace(/"[^"]*"|\{.*\}|(\{.*)/g, (_, unclosed) => unclosed ?? '_').replace(/([,;|])\s+/g, '$1'),
+    );
   // Tabs at the ends of a line are empty cells, but only in a table that has tabs within lines.
   const hasTabs = sample.some((line) => line.trim().includes('\t'));
   const count = (mark: string) => sample.filter((line) => line.includes(mark)).length;

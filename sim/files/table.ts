@@ -91,7 +91,7 @@ function keepRuledTable(contents: string[], lines: readonly string[]): boolean {
   for (const [index, line] of contents.entries()) {
     const inside = line.replace(/^\s*\|(.*)\|\s*$/, '$1');
     const isRow = index >= first - 1 && line.includes('|');
-    contents[index] = isRow ? inside.replace(/\*\*|`/g, '').replace(/\[([^\]]*)\]\([^)]*\)/g, '$1') : '';
+    contents[index] = isRow ? inside.replace(/\*\*|`/g, '').replace(/\[([^\][]*)\]\([^)[]*\)/g, '$1') : '';
   }
   return /[^\s|]/.test(contents[first - 1]);
 }
@@ -142,7 +142,7 @@ function splitCells(record: string, separator: Separator): readonly string[] {
   const tight =
     separator === ' '
       ? before.trim().replace(/("[^"]*")|\s+/g, (_, quoted) => quoted ?? ' ')
-      : before.replace(/ *("[^"]*") */g, '$1');
+      : before.replace(/ *("[^"]*") *| +/g, (spaces, quoted) => quoted ?? spaces);
   const [cells = []] = FORMATS.get(separator)?.parseRows(tight.normalize('NFC')) ?? [];
   const trimmed = separator === ' ' ? joinUnits(cells) : cells.map((cell) => cell.trim());
   return braces === undefined ? trimmed : [...trimmed, braces];

@@ -35,3 +35,10 @@ test('a cell has its own column, also among equal ones; a missing one is at the 
   const [row] = rowsOf(' 11, 1,1');
   expect([0, 1, 2, 3].map((cell) => columnOf(row, cell))).toEqual([2, 6, 8, 9]);
 });
+
+// A pattern that takes square time would need hours for these, and so end at the time limit of the test.
+test.each([' ', '{', '[', '(', '1'])('a cell with millions of %j is read', (character) => {
+  const cell = `a${character.repeat(3_000_000)}x`;
+  for (const text of [`name,${cell}\nn0,${cell}`, `| name | b |\n| --- | --- |\n| n0 | ${cell} |`])
+    expect(rowsOf(text).at(-1)?.cells[1].length).toBe(cell.length);
+});
