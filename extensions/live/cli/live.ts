@@ -44,11 +44,7 @@ export async function live(name: string, options: LiveOptions, shell: Shell): Pr
   refuseImpossible(source);
   if (options.dashboard && interactiveTerminal(shell) === null)
     throw new InputError('--dashboard: the dashboard needs a terminal');
-  const target = await new Outputs({ 'the scenario itself': source.path }, options, shell).reserve(
-    '--record',
-    options.record,
-    'recording',
-  );
+  const target = await new Outputs(options, shell).reserve('--record', options.record, 'recording');
   const group = options.multicast ? await openGroup() : null;
   try {
     return await new LiveRun(source, options, group?.address, shell).run(target);
