@@ -28,7 +28,7 @@ writeFiles(folder, FILES);
 test.each([
   ['a data file', 'data.yaml --requests delays.csv', 'delays.csv'],
   ['a data file of a later scenario', 'data.yaml clash.yaml --junit results.csv', 'results.csv'],
-  ['a data file of a study', 'study clash.yaml --vary nodes=2,3 --out .', 'results.csv'],
+  ['a data file of a study', 'study clash.yaml --vary nodes=2,3 --measure members --out .', 'results.csv'],
   ['the module of a system', 'own.yaml --systems system.ts --trace system.ts', 'system.ts'],
   ['what that module imports', 'own.yaml --systems system.ts --record name.ts', 'name.ts'],
   ['what hosted code imports', 'own.yaml --systems system.ts --trace start.mjs', 'start.mjs'],

@@ -53,7 +53,7 @@ describe('saving', () => {
     const recorder = new Recorder(new Simulation(planFrom(GOSSIP)), originOf(GOSSIP));
     await inShell(async (shell) => {
       const { scenario, seed, overrides } = originOf(GOSSIP);
-      writeFiles(env.INIT_CWD, { 'a.yaml': '' });
+      writeFiles(folder, { 'a.yaml': '' });
       const outputs = withInputs(() => {
         noteInput(at('a.yaml'));
         return new Outputs({}, shell);
