@@ -28,6 +28,8 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
   touchedBy?(before: P['State'], after: P['State']): boolean;
   /** @internal A test has added it to the system. */
   readonly isOfTest?: true;
+  /** @internal Only `fuzz` reads the source of a user's check. */
+  readonly syntax?: PropertySyntax;
   /** @internal For a property of a test, which has no judge of its own. `check` reads it with `world.recall`. */
   readonly memory?: Fold<P, unknown>;
   /** @internal Peerscope itself defines it, so it has none of the mistakes that a run looks for. */
@@ -53,6 +55,24 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
   readonly isRequired?: true;
   /** Why it is false now. Default: the message of the violation. */
   explain?(world: World<P>, judgeState: J): Reason | null;
+}
+
+/** A call of `eachLive` or `eachPair`: the user's function, and whether that has named a problem. */
+export interface HelperCall {
+  readonly problemOf: (...args: never[]) => unknown;
+  readonly found: boolean;
+}
+
+/** What the syntax tree of a check shows, with those of the functions that it has given to the helpers. */
+export interface PropertySyntax {
+  /** The user's own function, without wrappers; null for a ready-made one. */
+  readonly check: unknown;
+  /** Whether it computes a verdict, and does not return it. */
+  dropsVerdict(calls: readonly HelperCall[]): boolean;
+  /** Whether this call can find a problem, and seems to stand in a statement that discards its value. */
+  mayDropFinding(call: HelperCall): boolean;
+  /** The texts that it compares with a field, such as `role` or `outcome.kind`. */
+  listCompared(field: string, calls: readonly HelperCall[]): readonly string[];
 }
 
 /** An explanation for people. It should say only what the world shows at that moment. */

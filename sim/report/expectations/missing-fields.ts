@@ -29,14 +29,20 @@ export function listMissingFields(name: string, simulation: Simulation): readonl
   const { reads } = traceReads(name, simulation);
   const selected = reads.selections.map(({ operation }) => operation);
   return [...reads.missing].flatMap(([path, read]) => {
-    const { owner, field } = read;
+    const { owner, field, holder } = read;
     // Roles and kinds have different fields, so it is enough if one has it.
     const holders = listHolders(read, selected, simulation).filter(isRecord);
     const known = [...new Set(holders.flatMap(Object.keys))];
-    if (known.includes(field) || reads.paths.has(path) || system.optionalFields?.includes(path)) return [];
-    const nested = findNested(field, holders);
+    const isOptional = system.optionalFields?.some((each) => path.endsWith(each));
+    if (known.includes(field) || reads.paths.has(path) || isOptional) return [];
+    if (Array.isArray(holder)) return { path, meant: field === 'size' ? 'length' : null, isMistake: true };
     const similar = nearest(field, known);
     const isMisspelt = similar !== null && isTypo(field, similar);
+    // A deeper object of a user's code may be a table, and the fields of one with a `kind` depend on that.
+    const isFixed = /^(state|operation|outcome)/.test(owner) && system.isBuiltIn && !system.modification;
+    if (/[.[]/.test(owner))
+      return isMisspelt || (isFixed && !('kind' in holder)) ? { path, meant: similar, isMistake: true } : [];
+    const nested = findNested(field, holders);
     const isMistake = FIXED_OWNERS.includes(owner) || system.isBuiltIn === true || isMisspelt || nested !== null;
     return { path, meant: nested ?? similar, isMistake };
   });

@@ -1,6 +1,9 @@
 /** Calls a property once more, on a world that notes what the property reads. */
-import { indices, mapValues } from '../../base/collections.ts';
+import { indices } from '../../base/collections.ts';
+import { isPlain } from '../../contract/boundary/readers.ts';
 import type { ResultSelection } from '../../contract/names.ts';
+import type { HelperCall } from '../../contract/property.ts';
+import { isCalledByLibrary } from '../../contract/stack-frames.ts';
 import { checkProperty } from '../../contract/violation.ts';
 import type { OperationRecord, ProcessView, World } from '../../contract/world.ts';
 import { createResultWindow, type ResultWindow } from '../../engine/judge/reader.ts';
@@ -10,10 +13,13 @@ import { rememberFor } from './remember.ts';
 /** Limits the cost. So many operations of each kind, with each kind of outcome, show what a check reads. */
 const MAX_ALIKE = 50;
 
-/** How the world of a trace differs from the real one. */
-export interface Pretence extends Partial<Pick<World, 'nowUs' | 'alive'>> {
+/** How the world of a trace differs from the real one. States and results never do. */
+export interface Pretence {
+  readonly nowUs?: number;
   /** All operations seem to be of this kind. */
   readonly operationKind?: string;
+  /** The helper that gets this function seems to find a problem. */
+  readonly finder?: HelperCall['problemOf'];
 }
 
 export interface Trace {
@@ -27,10 +33,10 @@ export function traceReads(name: string, simulation: Simulation): Trace {
   return rememberFor(simulation, `reads of ${name}`, () => traceWith({}, name, simulation));
 }
 
-export function traceWith({ operationKind, ...changes }: Pretence, name: string, simulation: Simulation): Trace {
+export function traceWith(pretence: Pretence, name: string, simulation: Simulation): Trace {
   const reads = new Reads();
   const resultsFromUs = findResultWindow(name, simulation).fromUs();
-  const world = reads.watch('world', { ...watchWorld(simulation, reads, operationKind), resultsFromUs, ...changes });
+  const world = reads.watch('world', { ...watchWorld(simulation, reads, pretence), resultsFromUs });
   const property = simulation.plan.system.properties[name];
   try {
     return { reads, holds: checkProperty(property, world, reads.watch('judgeState', simulation.judged)) === null };
@@ -46,30 +52,25 @@ export function findResultWindow(name: string, simulation: Simulation): ResultWi
   return createResultWindow(requirements, simulation);
 }
 
-function watchWorld({ world, plan }: Simulation, reads: Reads, operationKind: string | undefined): World {
+function watchWorld({ world, plan }: Simulation, reads: Reads, pretence: Pretence): World {
   const watchProcess = (process: ProcessView) => {
-    const { address, name, role, host, status, incarnation, boot, startedAtUs, stoppedAtUs } = process;
+    const { address, name, role, host, status, incarnation, state, boot, startedAtUs, stoppedAtUs } = process;
     const { isSaving = false, isLeaving = false } = process;
-    const view = { address, name, role, host, status, incarnation, boot, startedAtUs, stoppedAtUs };
-    return reads.watch('process', { ...view, isSaving, isLeaving, state: reads.watch('state', process.state) });
+    const view = { address, name, role, host, status, incarnation, state, boot, startedAtUs, stoppedAtUs };
+    return reads.watch('process', { ...view, isSaving, isLeaving });
   };
-  // The outcomes of built-in systems contain no tables.
-  const watchParts = <T extends object>(outcome: T) =>
-    mapValues(outcome as Record<string, unknown>, (part, key) => reads.watch(`outcome.${key}`, part)) as T;
-  const watchOutcome = (outcome: OperationRecord['outcome']) =>
-    reads.watch('outcome', outcome && plan.system.isBuiltIn ? watchParts(outcome) : outcome);
-  const watchRecord = (record: OperationRecord) => {
-    const operation = reads.watch('operation', { ...record.operation, kind: operationKind ?? record.operation.kind });
-    const judgement = record.judgement && { ...record.judgement };
-    return reads.watch('record', { ...record, operation, judgement, outcome: watchOutcome(record.outcome) });
-  };
-  const { nowUs, seed, size } = world;
+  const { nowUs = world.nowUs, operationKind: kind, finder } = pretence;
+  const copy = (records: readonly OperationRecord[]) =>
+    takeLatest(records).map((each) => ({
+      ...each,
+      operation: { ...each.operation, kind: kind ?? each.operation.kind },
+    }));
   let ended: readonly OperationRecord[] | undefined;
   return {
     nowUs,
-    seed,
-    size,
-    config: reads.watch('config', world.config),
+    seed: world.seed,
+    size: world.size,
+    config: world.config,
     process: (address) => watchProcess(world.process(address)),
     named: (name) => {
       const process = world.named(name);
@@ -79,14 +80,21 @@ function watchWorld({ world, plan }: Simulation, reads: Reads, operationKind: st
     alive: (address) => world.alive(address),
     reachable: (from, to) => world.reachable(from, to),
     inFlight: () => world.inFlight(),
-    pending: () => takeLatest(world.pending()).map(watchRecord),
+    pending: () => reads.watch('records', copy(world.pending())),
     ended: () => {
-      ended ??= takeLatest(world.ended()).map(watchRecord);
-      return [...ended];
+      ended ??= copy(world.ended());
+      return reads.watch('records', [...ended]);
     },
-    listLive: () => indices(size).filter((address) => world.alive(address)),
+    listLive: () => indices(world.size).filter((address) => world.alive(address)),
     recall: (property) => world.recall?.(property),
     noteSelection: (selection) => void reads.selections.push(selection),
+    noteRole: (role) => void reads.roles.add(role),
+    noteFinding(problemOf, found) {
+      // Each call of the check makes its inner functions anew, so only their text identifies them.
+      const text = String(problemOf);
+      if (!reads.calls.get(text)?.found) reads.calls.set(text, { problemOf, found: found !== null });
+      return finder && text === String(finder) ? { message: '', processes: [] } : null;
+    },
     logicalSpan: () => null,
     system: plan.system,
   };
@@ -105,27 +113,50 @@ export interface MissingRead {
   readonly holder: object;
 }
 
-export class Reads {
-  /** The fields that exist, such as `state.term`; also `unknown name` if `world.named` has found no process. */
-  readonly paths = new Set<string>();
-  /** The calls of `resultsOf`. */
-  readonly selections: ResultSelection[] = [];
-  readonly missing = new Map<string, MissingRead>();
+/** The paths of these parts begin anew: `state.term`, and not `process.state.term`. */
+const ROOTS = /^(?:world\.(config)|process\.(state)|record\.(operation|outcome)|(record)s\[\])$/;
 
-  /** Only its own fields are watched: deeper objects are often tables, in which keys may be absent. */
+export class Reads {
+  /** The fields that exist, such as `state.log[].term`; also `unknown name`, and `empty filter` for operations. */
+  readonly paths = new Set<string>();
+  readonly missing = new Map<string, MissingRead>();
+  /** What the check has given to the helpers. */
+  readonly selections: ResultSelection[] = [];
+  readonly roles = new Set<string>();
+  readonly calls = new Map<string, HelperCall>();
+  /** An object has one proxy, because a check may compare identities. */
+  private readonly proxies = new Map<unknown, unknown>();
+
   watch<T>(owner: string, value: T): T {
-    if (!isRecord(value)) return value;
-    return new Proxy(value, {
-      get: (holder, field) => {
-        // `JSON.stringify` asks each object for `toJSON`.
-        if (typeof field !== 'string' || field === 'toJSON') return Reflect.get(holder, field);
-        if (field in holder) this.paths.add(`${owner}.${field}`);
-        else this.missing.set(`${owner}.${field}`, { owner, field, holder });
-        return Reflect.get(holder, field);
-      },
-    });
+    if (!isWatched(value) || owner === 'world.system') return value;
+    // The proxy of a frozen object could not give further proxies.
+    const create = () => new Proxy(Object.assign(Array.isArray(value) ? [] : {}, value), { get });
+    const get = (holder: object, field: string | symbol, proxy: unknown[]): unknown => {
+      const part = Reflect.get(holder, field);
+      // `JSON.stringify` asks each object for `toJSON`.
+      if (typeof field !== 'string' || field === 'toJSON') return part;
+      if (owner === 'records' && field === 'filter')
+        return (...args: [() => boolean]) => this.note(part.apply(proxy, args));
+      const isKey = /^([\d-]|null$|undefined$|NaN$)/.test(field) || (/[.[]/.test(owner) && /[^a-z]/i.test(field));
+      const path = isKey ? `${owner}[]` : `${owner}.${field}`;
+      if (field in holder) this.paths.add(path);
+      // A matcher asks each object for fields such as `nodeType`.
+      else if (!isKey && !this.missing.has(path) && !isCalledByLibrary(new Error()))
+        this.missing.set(path, { owner, field, holder });
+      return this.watch(path.replace(ROOTS, '$1$2$3$4'), part);
+    };
+    if (!this.proxies.has(value)) this.proxies.set(value, create());
+    return this.proxies.get(value) as T;
+  }
+
+  private note(selected: readonly unknown[]) {
+    if (selected.length === 0) this.paths.add('empty filter');
+    return selected;
   }
 }
+
+/** The methods of a class may refuse a proxy. */
+export const isWatched = (value: unknown) => Array.isArray(value) || (isRecord(value) && isPlain(value));
 
 export function isRecord(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -1,18 +1,18 @@
 /** Finds the parts of a property that select a kind of result that cannot occur. */
-import { listOutcomeKinds, type ResultSelection } from '../../contract/names.ts';
+import { listOperationNames, listOutcomeKinds, type ResultSelection } from '../../contract/names.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { isTypo } from './missing-fields.ts';
 
-/** Each is a clause. @param code the source of the property. */
-export function listWrongKinds(
-  selections: readonly ResultSelection[],
-  code: string,
-  simulation: Simulation,
-): readonly string[] {
-  const selected = selections.map(({ operation }) => operation);
+/** The texts that the check compares with a field. */
+export type Compared = (field: 'role' | 'operation.kind' | 'outcome.kind') => readonly string[];
+
+/** Each is a clause. */
+export function listWrongKinds(selections: readonly ResultSelection[], compared: Compared, run: Simulation): string[] {
+  const operations = [...selections.map(({ operation }) => operation), ...compared('operation.kind')];
   return [
-    ...selections.flatMap(({ operation, kind }) => findMisspeltKind(operation, kind, simulation) ?? []),
-    ...listForeignKinds([...selected, ...listComparedKinds('operation', code)], code, simulation),
+    ...selections.flatMap(({ operation, kind }) => findMisspeltKind(operation, kind, run) ?? []),
+    ...compared('operation.kind').flatMap((kind) => findForeignOperation(kind, run) ?? []),
+    ...listForeignKinds([...new Set(operations)], compared, run),
   ];
 }
 
@@ -24,19 +24,19 @@ function findMisspeltKind(operation: string, kind: string | undefined, { plan, h
   return similar === undefined ? null : `${operation} had no result "${kind}", but "${similar}"`;
 }
 
+/** Only a typo counts, because a state may call other things operations too, such as the entries of a log. */
+function findForeignOperation(kind: string, { plan: { system } }: Simulation): string | null {
+  const known = listOperationNames(system);
+  const isForeign = !(kind in system.operations) && known.some((each) => isTypo(kind, each));
+  return isForeign ? `${system.name} has no operation "${kind}", only: ${known.join(', ')}` : null;
+}
+
 /** `outcome.kind === 'notFound'` compiles, also in a property that is only about downloads. */
-function listForeignKinds(named: readonly string[], code: string, { plan, history }: Simulation): readonly string[] {
-  const operations = [...new Set(named)];
+function listForeignKinds(operations: readonly string[], compared: Compared, { plan, history }: Simulation): string[] {
   const known = [...new Set(operations.flatMap((each) => listOutcomeKinds(plan.system, each) ?? []))];
   if (known.length === 0) return [];
   const isKnown = (kind: string) => known.includes(kind) || history.some(({ outcome }) => outcome?.kind === kind);
-  return listComparedKinds('outcome', code)
+  return compared('outcome.kind')
     .filter((kind) => !isKnown(kind))
     .map((kind) => `${operations.join(' or ')} has no result "${kind}", only: ${known.join(', ')}`);
-}
-
-/** The texts that the source compares with `operation.kind`, or with `outcome.kind`. */
-function listComparedKinds(owner: 'operation' | 'outcome', code: string): readonly string[] {
-  const comparison = new RegExp(`\\b${owner}\\??\\.kind *[!=]==? *['"\`](\\w+)`, 'g');
-  return Array.from(code.matchAll(comparison), ([, kind]) => kind);
 }

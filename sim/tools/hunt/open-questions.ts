@@ -1,9 +1,10 @@
 /** What one run of a search has left open. The search passes only if some run decides each such question. */
 
 import { assessChecked } from '../../report/expectations/assess.ts';
+import { findDroppedVerdict } from '../../report/expectations/empty-checks.ts';
 import { describeMistakenField, FORBIDS, findLackInProperty, isImplicit } from '../../report/expectations/evidence.ts';
 import { listEntryOutcomes } from '../../report/expectations/impossible-entries.ts';
-import { formatLack } from '../../report/expectations/lack.ts';
+import { formatLack, type Lack } from '../../report/expectations/lack.ts';
 import { isUsersProperty, listMissingFields } from '../../report/expectations/missing-fields.ts';
 import { traceReads } from '../../report/expectations/reads.ts';
 import type { OperationsReport } from '../../report/metrics/operations.ts';
@@ -63,7 +64,7 @@ function askExpectation(
   const needsOperations = !hasDefaults && !isImplicit(expectation, simulation.plan);
   const isDecided = lack === null || (lack.cause === 'no operation' && !needsOperations);
   const open = isDecided ? null : { text: `"${text}": ${formatLack(lack)}`, cause: 'no evidence' as const };
-  return [{ key, open }, ...ofTimeLimit, ...askFields(expectation, simulation)];
+  return [{ key, open }, ...ofTimeLimit, ...askMistakes(expectation, simulation)];
 }
 
 /** Variations move the deadlines, so the text is no key. A property may have several deadlines. */
@@ -73,17 +74,20 @@ function nameExpectation(expectation: Expectation, { expect }: Plan): string {
   return describe(expectation) + (earlier > 0 ? ` (${earlier + 1})` : '');
 }
 
-/** A run in which the check does not get as far as a misspelt field must not excuse it. Only one that has the field does. */
-function askFields({ subject: { name }, text }: Expectation, simulation: Simulation): readonly Question[] {
+/**
+ * A run in which the check does not get as far as a mistake must not excuse it. Only a run that has a
+ * missing field does, and none excuses a dropped verdict.
+ */
+function askMistakes({ subject: { name }, text }: Expectation, simulation: Simulation): readonly Question[] {
   if (simulation.breakdown !== null || !isUsersProperty(name, simulation.plan.system)) return [];
   const wasFalse = simulation.watches.some((each) => each.name === name && each.firstViolation !== null);
   const mistakes = wasFalse ? [] : listMissingFields(name, simulation).filter(({ isMistake }) => isMistake);
+  const dropped = findDroppedVerdict(name, simulation);
+  const toOpen = (lack: Lack) => ({ text: `"${text}": ${formatLack(lack)}`, cause: 'no evidence' as const });
   return [
     ...[...traceReads(name, simulation).reads.paths].map((path) => ({ key: `${name} reads ${path}`, open: null })),
-    ...mistakes.map((field) => ({
-      key: `${name} reads ${field.path}`,
-      open: { text: `"${text}": ${formatLack(describeMistakenField(field))}`, cause: 'no evidence' as const },
-    })),
+    ...mistakes.map((field) => ({ key: `${name} reads ${field.path}`, open: toOpen(describeMistakenField(field)) })),
+    ...(dropped === null ? [] : [{ key: `${name} drops a verdict`, open: toOpen(dropped) }]),
   ];
 }
 

@@ -1,9 +1,11 @@
-import { ok } from 'node:assert';
+import { deepEqual, ok } from 'node:assert';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { eachLive, resultsOf } from '../../../lib/protocol.ts';
-import { chord, superpeer } from '../../../lib/systems.ts';
+import { eachLive, eachLive as forAll, liveProcesses, mapOf, resultsOf } from '../../../lib/protocol.ts';
+import { chord, gossip, news, supernode, superpeer } from '../../../lib/systems.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { runFuzz } from '../../support/fuzz.ts';
+import { copies } from '../../support/systems/copies.ts';
 
 const folder = temporaryFolder();
 const all = (w) => Array.from({ length: w.size }, (_, address) => w.process(address));
@@ -11,6 +13,15 @@ const live = (w) => all(w).filter(({ address }) => w.alive(address));
 const ofKind = (w, kind) => w.ended().filter(({ operation }) => operation.kind === kind);
 const hasJoined = ({ state }) => state.successors.length > 0;
 const checkPeer = (peer) => ok(hasJoined(peer));
+const isAlone = (peer) => (hasJoined(peer) ? null : 'is alone');
+const knows = (count) => (peer) => (peer.state.successors.length >= count ? null : 'knows too few');
+const countRole = (role) => (w) => liveProcesses(w, role).length <= 3;
+const PEER = 'peer';
+
+function assertAll(w, problemOf) {
+  const found = eachLive(w, problemOf);
+  if (found) throw new Error(found.message);
+}
 
 /** Why the test is undecided; empty if it passes. */
 async function findDoubt(system, checks) {
@@ -35,6 +46,15 @@ test.each([
   ['its role', superpeer, (w) => eachLive(w, (p) => (p.role === 'supernode' && p.state.ready ? 'is ready' : null))],
   ['its role', superpeer, (w) => live(w).every(({ state }) => state.role !== 'node' || state.ready)],
   ['the name', superpeer, (w) => !w.named('db')?.state.ready],
+  ['state.successors.size', chord, (w) => !all(w).some(({ state }) => state.successors.size > 1)],
+  ['successors[].number', chord, (w) => !all(w).some(({ state }) => state.successors[0].number > 1)],
+  ['state.me.ID', chord, (w) => !all(w).some(({ state }) => state.me.ID > 1)],
+  ['its role', superpeer, (w) => live(w).every(({ role: any, state }) => 'super' !== any || state.ready)],
+  [
+    'no operation "lookUp"',
+    chord,
+    (w) => !w.ended().some(({ operation: a, outcome }) => a.kind === 'lookUp' && outcome),
+  ],
   ['only the time', chord, (w) => w.nowUs < 60e6 || all(w).every(hasJoined)],
   [
     'no "return"',
@@ -83,4 +103,74 @@ test.each([
 
 test('a correct liveness property passes, even if it was never false', async () => {
   expect(await findDoubt(chord, { eventually: { mine: (w) => all(w).every(hasJoined) } })).toBe('');
+});
+
+/** The rows are texts, because the linter refuses a statement without an effect. */
+function compile(body: string) {
+  const scope = { all, eachLive, forAll, expect, ok, hasJoined, checkPeer, isAlone, knows, assertAll };
+  return new Function(...Object.keys(scope), `return (w) => { ${body} }`)(...Object.values(scope));
+}
+
+test.each([
+  "eachLive(w, (p) => (hasJoined(p) ? 'expected equal, ok' : null)); // throw assert",
+  "forAll(w, (p) => (hasJoined(p) ? null : 'is alone'));",
+  'eachLive(w, isAlone); return null;',
+  "eachLive(w, 'peer', knows(1));",
+  'eachLive(w, knows(99)); return eachLive(w, isAlone);',
+  'const ok = hasJoined; all(w).every(ok);',
+  'expect(w.size).toBe(3); all(w).every((p) => hasJoined(p));',
+  "all(w).forEach((p) => { if (!hasJoined(p)) return 'is alone'; }); return null;",
+  "for (const p of all(w)) { hasJoined(p) ? null : 'is alone'; }",
+  'all(w).filter(hasJoined).length > 99;',
+])('a verdict that is dropped leaves the test undecided, whatever its words: %s', async (body) => {
+  expect(await findDoubt(chord, { always: { mine: compile(`${body}\n`) } })).toContain('no "return"');
+});
+
+test.each([
+  'assertAll(w, (p) => (hasJoined(p) ? null : "is alone"));',
+  'return eachLive(w, knows(99)) && eachLive(w, isAlone);',
+  'if (eachLive(w, (p) => (hasJoined(p) ? "has joined" : null))) return; eachLive(w, checkPeer);',
+  'const found = eachLive(w, knows(99)); if (w.size > 99) return found;',
+  'all(w).every((p) => expect(hasJoined(p)).toBe(true));',
+  'all(w).forEach((p) => { if (p.address === 0) return false; checkPeer(p); });',
+  'let alone; all(w).some((p) => (alone = !hasJoined(p))); return !alone;',
+  'const ids = new Set(); all(w).every((p) => ids.add(p.state.me.id)); return ids.size === 3;',
+  'for (const p of all(w)) hasJoined(p) || ok(false);',
+])('a function that can fail passes: %s', async (body) => {
+  expect(await findDoubt(chord, { always: { mine: compile(body) } })).toBe('');
+});
+
+test.each([
+  ['a role as a parameter', superpeer, countRole('peer')],
+  ['a role in a constant', superpeer, (w) => live(w).filter(({ role }) => role === PEER).length <= 3],
+  ['an optional field', chord, (w) => all(w).every(({ state }) => state.me.host === undefined)],
+  ['an index beyond a list', chord, (w) => all(w).every(({ state }) => !state.successors[99] && !state.fingers[null])],
+  ['identities', chord, (w) => w.process(0).state.me === all(w)[0].state.me],
+  ['matchers on objects', chord, (w) => all(w).forEach(({ state }) => void expect(state).toEqual({ ...state }))],
+  ['matchers on lists', chord, (w) => expect(w.process(0).state.successors).toContainEqual(expect.anything())],
+  ['deepEqual', chord, (w) => deepEqual(w.process(0).state.successors, [...w.process(0).state.successors])],
+  ['an index', supernode, (w) => eachLive(w, 'supernode', ({ state }) => ok(mapOf(state.registrations).size < 9))],
+])('a correct invariant with %s passes', async (_, system, mine) => {
+  expect(await findDoubt(system, { always: { mine } })).toBe('');
+});
+
+test('a property that is false for a while may have dropped a verdict too', async () => {
+  const mine = compile('eachLive(w, knows(99)); return w.nowUs > 1e6;');
+  expect(await findDoubt(chord, { eventually: { mine } })).toContain('no "return"');
+});
+
+test('the own property of a system needs its "return" too', async () => {
+  const check = (w) => {
+    eachLive(w, ({ state }) => (state.value === -1 ? 'is negative' : null));
+  };
+  const system = { ...copies, properties: { mine: { description: '', check } } };
+  expect(await findDoubt(system, { always: ['mine'] })).toContain('no "return"');
+});
+
+test.each([chord, gossip, news, supernode, superpeer])('$name lets a property read each optional field', (system) => {
+  const page = readFileSync('docs/reference/fields.md', 'utf8');
+  const section = page.split('\n## ').find((each) => each.startsWith(`${system.name}\n`));
+  const optional = Array.from(section.matchAll(/(\w+)\?[`:]/g), ([, name]) => name);
+  const declared = system.optionalFields.map((path) => path.split('.').at(-1));
+  expect(optional.filter((name) => !declared.includes(name))).toEqual([]);
 });
