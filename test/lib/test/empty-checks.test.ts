@@ -155,7 +155,7 @@ test.each([
 });
 
 test('a property that is false for a while may have dropped a verdict too', async () => {
-  const mine = compile('eachLive(w, knows(99)); return w.nowUs > 1e6;');
+  const mine = compile('eachLive(w, knows(99)); return w.ended().length > 0;');
   expect(await findDoubt(chord, { eventually: { mine } })).toContain('no "return"');
 });
 
