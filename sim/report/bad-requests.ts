@@ -22,9 +22,9 @@ export interface BadRequest {
 
 /** In the order of their ends. Those of the warm-up are among them. */
 export function listBadRequests(simulation: Simulation): readonly BadRequest[] {
-  const { observers, world, unservedAfterExits } = simulation;
+  const { observers, world } = simulation;
   const overdue = world.pending().filter((record) => resultOf(record, simulation).class === 'noResult');
-  return [...observers.faultLog.badRequests, ...overdue, ...unservedAfterExits]
+  return [...observers.faultLog.badRequests, ...overdue]
     .map((source) => ('id' in source ? fromRecord(source, simulation) : fromUnserved(source)))
     .sort((a, b) => a.endUs - b.endUs);
 }

@@ -126,6 +126,8 @@ export type Operation =
       readonly area: string;
       /** Whether only the news that the user has not read yet is wanted. */
       readonly unread: boolean;
+      /** Whether the client first subscribes its user to the area. */
+      readonly subscribe?: boolean;
     }
   | {
       readonly kind: 'publish';

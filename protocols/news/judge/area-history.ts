@@ -19,10 +19,12 @@ import {
   type OfKind,
 } from '../../../sim/protocol.ts';
 import { byKind } from '../../common/texts.ts';
+import { OWN } from '../client.ts';
 import type { Outcome } from '../database/statements.ts';
 import { EMPTY_TABLE, get, keysOf, newsKey, newsOf, prefixOf, put, scan, type Tables } from '../database/tables.ts';
+import type { NewsWorld } from '../types.ts';
 import { type AreaEvent, type AreaOutcome, type AreaState, areaModel, NO_AREA } from './area-model.ts';
-import { type AreaRecord, clockUs, type JudgeState, numberKey, type OpenOperation, quoteNews } from './state.ts';
+import { type AreaRecord, clockUs, type JudgeState, numberKey, type OpenOperation, quoteNews, tick } from './state.ts';
 
 type RecordedAreaEvent = HistoryEntry<AreaEvent, AreaOutcome>;
 
@@ -72,6 +74,15 @@ export function recordEnd(
   const seen = outcome === null ? null : toAreaOutcome(outcome);
   const recorded = { operation: event, outcome: seen, start, end: seen === null ? null : end };
   return recordIn(judgeState, operation.area, recorded, isSuspicious, readLimit);
+}
+
+/** A client's own subscription for a reading is no operation, so it enters the history when it is committed. */
+export function recordOwnSubscription(before: JudgeState, area: string, user: string, world: NewsWorld): JudgeState {
+  const judgeState = tick(before, world.nowUs);
+  const { clock } = judgeState;
+  const operation = { kind: 'subscribe', user, id: OWN } as const;
+  const recorded = { operation, outcome: { kind: 'done' }, start: clock, end: clock, guess: clock } as const;
+  return recordIn(judgeState, area, recorded, false, world.config.readLimit);
 }
 
 /** Whether the user was refused, or nothing was executed: both do not depend on the area. */
@@ -190,7 +201,7 @@ export function checkArea(
 function withLog(recorded: RecordedAreaEvent, judgeState: JudgeState, firstIds: FirstIds): RecordedAreaEvent {
   const { operation, outcome } = recorded;
   if (operation.kind === 'seesArea' || operation.kind === 'seesSubscription') return recorded;
-  const guess = get(judgeState.committedAt, numberKey(operation.id)) ?? null;
+  const guess = recorded.guess ?? get(judgeState.committedAt, numberKey(operation.id)) ?? null;
   const seen = firstIds.size === 0 ? outcome : withFirstIds(outcome, firstIds);
   if (operation.kind !== 'publish' || outcome !== null) return { ...recorded, outcome: seen, guess };
   const news = get(judgeState.published, numberKey(operation.id))?.[0] ?? null;

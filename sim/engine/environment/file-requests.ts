@@ -23,6 +23,8 @@ export class FileRequests<P extends ProtocolTypes> extends EnginePart<P> {
   readonly streams = this.plan.workload.map(({ isCommon }, index) =>
     isCommon ? this.engine.streams.named(`requests ${index}`) : null,
   );
+  /** Draws the peer of a request if the entry's own stream has drawn one that is down. */
+  readonly substitutes = this.engine.streams.named('substitutes');
   /** The ordinary peers of time 0, whether they are up or not. */
   peers: readonly Address[] = [];
 
@@ -96,10 +98,11 @@ export class FileRequests<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   snapshot() {
-    return this.streams.map((stream) => stream?.snapshot());
+    return { entries: this.streams.map((stream) => stream?.snapshot()), substitutes: this.substitutes.snapshot() };
   }
 
-  restore(states: SnapshotOf<FileRequests<P>>): void {
-    for (const [index, state] of states.entries()) if (state !== undefined) this.streams[index]?.restore(state);
+  restore({ entries, substitutes }: SnapshotOf<FileRequests<P>>): void {
+    this.substitutes.restore(substitutes);
+    for (const [index, state] of entries.entries()) if (state !== undefined) this.streams[index]?.restore(state);
   }
 }

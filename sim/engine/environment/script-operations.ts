@@ -5,7 +5,7 @@ import type { Engine } from '../engine.ts';
 import type { ProcessRecord } from '../processes/process-record.ts';
 import { resolve } from '../processes/selection.ts';
 import { type FaultTally, NO_MATCH, noteImpossible } from './fault-tally.ts';
-import { narrowToClients } from './script-clients.ts';
+import { isNamed, narrowToClients } from './script-clients.ts';
 
 type OperationAction = Extract<Action, { kind: 'operation' }>;
 
@@ -32,10 +32,13 @@ export function issueOperations<P extends ProtocolTypes>(
   tally: FaultTally,
   engine: Engine<P>,
 ): number {
+  const issuers = engine.recordOrReplayProcesses(resolve(action.node, engine.members, engine.streams.faults));
+  // A name that matches nothing is the scenario's mistake. If all processes are down, `any` has lost its clients.
+  const isUnserved = issuers.length === 0 && !isNamed(action.node) && !engine.plan.system.operations[action.name].step;
+  if (isUnserved) engine.environment.workloads.unserved.addWithoutClient(action.name, action.node);
   let issued = 0;
-  for (const address of engine.recordOrReplayProcesses(resolve(action.node, engine.members, engine.streams.faults)))
-    if (issueAt(engine.processes[address], action, tally, engine)) issued++;
-  if (issued === 0 && tally.why === null) noteImpossible(tally, NO_MATCH);
+  for (const address of issuers) if (issueAt(engine.processes[address], action, tally, engine)) issued++;
+  if (issued === 0 && tally.why === null) noteImpossible(tally, NO_MATCH, isUnserved ? { isUnserved } : {});
   return issued;
 }
 

@@ -52,8 +52,8 @@ function isMostlySkipped({ operation, skipped, begun, warmUp }: OperationsReport
   const loads = plan.workload.filter((load) => load.operation === operation);
   // Skips count in the whole run, and operations only up to the end of the measured time.
   if (loads.some(({ untilUs }) => untilUs > measuredTime(plan).untilUs)) return false;
-  // A closed loop tries again, and the common `request` skips peers that are down on purpose.
-  if (loads.some(({ arrivals, isCommon }) => arrivals.kind === 'closed' || isCommon)) return false;
+  // A closed loop tries again.
+  if (loads.some(({ arrivals }) => arrivals.kind === 'closed')) return false;
   return skipped >= Math.max(SKIPPED.count, SKIPPED.factor * (begun + (warmUp?.begun ?? 0)));
 }
 

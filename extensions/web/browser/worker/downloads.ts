@@ -2,8 +2,8 @@
 import { describeOmitted } from '../../../../player/recording/actions.ts';
 import { recordingText } from '../../../../sim/recording/write.ts';
 import { csvText } from '../../../../sim/report/csv.ts';
+import { requestRows } from '../../../../sim/report/tables.ts';
 import { fileName } from '../format.ts';
-import { toOperationView } from './page-state.ts';
 import { requireSession, type WorkerState } from './state.ts';
 
 export interface TextFile {
@@ -20,15 +20,13 @@ export function exportRecording(_: object, state: WorkerState): TextFile {
   return { name: `${fileName(view)}.recording`, text };
 }
 
-const COLUMNS = ['asked at (s)', 'answered at (s)', 'asked', 'question', 'answer', 'verdict', 'why'];
+const IS_SAMPLE =
+  'This run is too long: of its later correct requests, the table has only a sample. The option --requests writes all.';
 
-/** The operations that have ended so far as CSV, oldest first. */
+/** The requests so far, as `--requests` writes them. */
 export function exportAnswers(_: object, state: WorkerState): TextFile {
   const { session } = requireSession(state);
-  const { view } = session.getSnapshot();
-  const rows = session.player.log.markers.latestResults(view.events, Infinity).map((record) => {
-    const { at, question, answer, verdict, why, startUs, endUs } = toOperationView(record, view);
-    return [startUs / 1e6, endUs / 1e6, at, question, answer, verdict ?? '', why ?? ''];
-  });
-  return { name: `${fileName(view)}.csv`, text: csvText([COLUMNS, ...rows.reverse()]) };
+  const { simulation } = session.player;
+  if (simulation.ended.forgotten > 0) session.warn({ why: IS_SAMPLE });
+  return { name: `${fileName(session.getSnapshot().view)}.csv`, text: csvText(requestRows(simulation)) };
 }

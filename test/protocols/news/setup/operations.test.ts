@@ -117,12 +117,29 @@ describe('new users', () => {
     const late = run(
       `duration: 40s, churn: { nodes: client, sessions: { length: 10s } }, workload: { read: { every: 500ms, from: 20s, ${area} } }`,
     ).history.filter(({ outcome }) => outcome?.kind === 'news').length;
-    // Of 40 arrivals, at most 9 are the first of a user.
-    expect(late).toBeGreaterThanOrEqual(30);
+    // Of 40 arrivals, only those at the very start or end of a session get no news.
+    expect(late).toBeGreaterThanOrEqual(36);
+  });
+
+  test.each(['described', 'hardened'])(
+    'of %s have a linearizable history, although no operation subscribes',
+    (variant) => {
+      const { history, world, judged } = runText(`{ system: news, variant: ${variant}, nodes: 2, duration: 20s,
+      script: { at: 1s, join: 6 }, workload: { read: 20/s } }`);
+      expect(history.filter(({ operation }) => operation.subscribe).length).toBeGreaterThanOrEqual(6);
+      expect(news.properties['area histories are linearizable'].checkFully(world, judged)).toBeNull();
+    },
+  );
+
+  test('get no result of a reading if they cannot subscribe', () => {
+    const faults = '[{ at: 1s, join: 1 }, { at: 2s, pause: database }]';
+    const workload = '{ read: { every: 1s, from: 2s, count: 2, by: user4 } }';
+    const results = listResults(run(`duration: 5m, faults: ${faults}, workload: ${workload}`));
+    expect(results).toEqual(['read failed', 'read failed']);
   });
 
   test.each([
-    ['1', 'user4', ['subscribe correct', 'read correct', 'read correct']],
+    ['1', 'user4', ['read correct', 'read correct']],
     ['{ name: zoe }', 'zoe', ['read refused', 'read refused']],
   ])('after `join: %s`, two readings by %s are %j', (join, user, results) => {
     const workload = `{ read: { every: 1s, from: 2s, count: 2, area: sport, by: ${user} } }`;

@@ -64,7 +64,6 @@ export const createParts = (act?) => ({
       make: () => ({ kind: 'check' }),
       issuable: ({ address }) => address !== 2,
       isCandidate: ({ address }) => address !== 2,
-      prepare: () => null,
     },
   },
   judge: {

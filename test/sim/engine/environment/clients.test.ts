@@ -19,7 +19,7 @@ test.each([
     { nodes: 3 },
     [0, 0, 0, 0, 10],
   ],
-  ['a client that finds no live process retries after 100 ms', { clients: 1, count: 3 }, CRASH, [0, 105, 115]],
+  ['a client that finds no live process goes on after 100 ms', { clients: 1, count: 4 }, CRASH, [0, 105, 115]],
   ['the clients of a process restart with it', { clients: 1, per: 'node', count: 3 }, CRASH, [0, 25, 35]],
   ['virtual time advances even if requests take no time', { clients: 1, count: 3 }, { processing: [] }, [0, 1, 2]],
 ])('closed-loop workload: %s', (_, load, more, expected) => {

@@ -9,7 +9,16 @@ import {
   type WorkloadPlan,
 } from '../../../../sim/index.ts';
 import { effect } from '../../../support/engine/effects.ts';
-import { at, does, MS, type RunSpec, runToEnd, S, testTranscripts } from '../../../support/engine/scripted-runs.ts';
+import {
+  at,
+  does,
+  joins,
+  MS,
+  type RunSpec,
+  runToEnd,
+  S,
+  testTranscripts,
+} from '../../../support/engine/scripted-runs.ts';
 import { doing, type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
 
@@ -51,7 +60,6 @@ function run(
 describe('a process that gave up', () => {
   test.each<[string, Partial<WorkloadPlan>, PlanParts, number | undefined]>([
     ['until the end', {}, {}, 15],
-    ['at a rate', { arrivals: { kind: 'rate', perSecond: 2 } }, {}, 30],
     ['in a window', { fromUs: 8 * S, untilUs: 18 * S }, {}, 10],
     ['after the warm-up', {}, { measureFromUs: 11 * S }, 9],
     ['before it gave up', { untilUs: 4 * S }, {}, undefined],
@@ -60,12 +68,27 @@ describe('a process that gave up', () => {
     expect(run({ perNode: true, ...load }, parts).unserved.do).toBe(unserved);
   });
 
-  test('has clients that ask others after it, if all ask together', () => {
-    const simulation = run({});
-    // From 5 s on, half of the clients ask it in vain, so the mean is one for each of the last 15 questions.
-    expect(simulation.history).toHaveLength(21);
-    expect(simulation.unserved).toEqual({ do: 19 });
-    expect(simulation.skipped).toEqual({});
+  test('keeps its clients, who try no other process, if all ask together', () => {
+    const { history, unserved, skipped } = run({ arrivals: every(0.1) });
+    // From 5 s on, half of 150 requests come from its clients. The script has made one more.
+    expect(history.length + unserved.do).toBe(201);
+    expect(Math.abs(unserved.do - 75)).toBeLessThan(20);
+    expect(skipped).toEqual({});
+  });
+
+  test('keeps the rate of its clients', () => {
+    const { unserved } = run({ perNode: true, arrivals: { kind: 'rate', perSecond: 100 } });
+    expect(Math.abs(unserved.do - 1500)).toBeLessThan(120);
+  });
+
+  test.each<[string, Partial<WorkloadPlan>]>([
+    ['an open loop', {}],
+    ['an open loop of each process', { perNode: true }],
+    ['a closed loop', { arrivals: { kind: 'closed', clients: 2, think: { kind: 'constant', us: S } } }],
+  ])('uses up the `count` of %s', (_, load) => {
+    const { history, unserved } = run({ ...load, fromUs: 6 * S, count: 10, arguments: { outcome: 'done' } });
+    expect(unserved.do).toBeGreaterThan(0);
+    expect(history.filter(({ scripted }) => !scripted).length + unserved.do).toBe(10);
   });
 });
 
@@ -111,7 +134,7 @@ describe('a process that cannot answer', () => {
 
   test.each<[string, Partial<WorkloadPlan>, System<ScriptedTypes>, object, object]>([
     ['with clients', { perNode: true }, asked(none, all), { do: 40 }, {}],
-    ['without clients', { perNode: true }, asked(none, none), {}, { do: 40 }],
+    ['without clients', { perNode: true }, asked(none, none), {}, {}],
     ['among all', {}, asked(none, all), { do: 20 }, {}],
   ])('%s', (_, load, system, unserved, skipped) => {
     const simulation = run(load, { actions: [] }, system);
@@ -141,9 +164,9 @@ describe('unserved operations', () => {
   const givesUp = [does(0, 0, effect('exit'))];
 
   test.each([
-    [0, {}],
-    [1, { do: 1 }],
-  ])('of a process that gave up count from the first whole period: %d', (periods, unserved) => {
+    [0, { do: 1 }],
+    [1, { do: 2 }],
+  ])('of a process that gave up are due at both ends of %d periods, like served ones', (periods, unserved) => {
     const workload = [{ ...eachUs, perNode: true, issuers: who(0), fromUs: 5, untilUs: 5 + periods }];
     expect(runToEnd({ system: withDo({ users: all }), workload, actions: givesUp }).unserved).toEqual(unserved);
   });
@@ -156,10 +179,22 @@ describe('unserved operations', () => {
     ['cannot answer, but has no clients', { users: notFirst, issuable: notFirst }, [], 'all', false],
     ['cannot answer, but is not asked', { users: all, issuable: notFirst }, [], 'p1', false],
     ['can answer', { users: all }, [], 'all', false],
-  ])('come before those that another takes, or do not, if a process %s', (_, changes, actions, issuers, some) => {
+  ])('occur, or do not, if a process %s', (_, changes, actions, issuers, some) => {
     const workload = [{ ...eachUs, issuers: who(issuers), fromUs: 5, count: 20 }];
     expect('do' in runToEnd({ system: withDo(changes), workload, actions }).unserved).toBe(some);
   });
+});
+
+test('without `users`, requests are unserved if all clients have stopped, and only servers are left', () => {
+  const { do: spec } = scripted.operations;
+  const system = { ...scripted, operations: { do: { ...spec, issuable: ({ role }) => role === 'peer' } } };
+  const actions = [joins(0), at(0, 'crash', 'peer')];
+  const { unserved, skipped } = runToEnd({
+    system,
+    actions,
+    workload: [{ ...eachUs, fromUs: 5, count: 20, untilUs: 99 }],
+  });
+  expect({ unserved, skipped }).toEqual({ unserved: { do: 20 }, skipped: {} });
 });
 
 testTranscripts('./testdata/unserved.txt', {
@@ -174,7 +209,7 @@ testTranscripts('./testdata/unserved.txt', {
   },
   'a process that gave up would have been asked by two workloads, beside a script': {
     system: withDo({ users: () => true }),
-    workload: [0, 1].map(() => ({ ...eachUs, perNode: true, issuers: who(0), fromUs: 10 * MS, untilUs: 10 * MS + 5 })),
+    workload: [0, 1].map(() => ({ ...eachUs, perNode: true, issuers: who(0), fromUs: 10 * MS, untilUs: 10 * MS + 1 })),
     actions: [does(1, 0, effect('exit')), does(2, 0)],
   },
   'a process that was asked to leave has no clients, and neither has one that gave up and came back': {

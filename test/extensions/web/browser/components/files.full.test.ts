@@ -51,9 +51,10 @@ describe.skipIf(executablePath === undefined)('a page', () => {
 
   it('saves the answers as a table, with quotes where a spreadsheet needs them', async () => {
     const lines = readFileSync(await saved(opened.page, 'Requests, as'), 'utf8').split('\r\n');
-    expect(lines[0]).toBe('asked at (s),answered at (s),asked,question,answer,verdict,why');
-    expect(lines.at(-2)).toBe(
-      '10,11.005,ana,read the unread news of sport,"""Rain stops the race"" by luis",duplicate,' +
+    expect(lines[0]).toBe('id,operation,node,start_us,end_us,latency_us,verdict,right,question,answer,why');
+    expect(lines.at(-2)).toContain(
+      ',read,ana,10000000,11005000,1005000,duplicate,false,' +
+        'read the unread news of sport,"""Rain stops the race"" by luis",' +
         '"delivers ""Rain stops the race"" as unread, but ana has received it before"',
     );
   });
