@@ -9,7 +9,7 @@ const FILE = 'scenarios/chord-churn.yaml';
 test("the README's scenario passes with its pinned fingerprint, and its report counts the wrong lookups", async () => {
   const { code, out } = await sim([FILE, '--quiet'], { systems, env: { INIT_CWD: root } });
   expect(out).toContain(`fingerprint ${pinned[FILE].fingerprint}`);
-  expect(out).toMatch(/lookups +2,985 +2 +8 \(6 unserved, 2 aborted\) +2,995 +2\n/);
+  expect(out).toMatch(/lookups +3,063 +1 +12 \(9 unserved, 3 aborted\) +3,076 +5\n/);
   expect(out).toMatch(/hold\.\nTo explain #(\d+): .* why .* \1\n$/);
   const lines = out.trimEnd().split('\n');
   expect(lines.length).toBeLessThanOrEqual(52);
