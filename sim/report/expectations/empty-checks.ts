@@ -106,6 +106,6 @@ function traceEmptyCheck(name: string, simulation: Simulation): ReadonlySet<stri
   const stepUs = Math.max(MIN_WINDOW_US, Math.ceil(endUs / MAX_WINDOWS));
   if (paths.has('world.nowUs'))
     for (let nowUs = 0; nowUs < endUs; nowUs += stepUs) if (hasEvidenceAt(nowUs)) return null;
-  // The reads of a state that is a number or an instance of a class are not traced.
+  // The reads of a state that is a number or a Map are not traced.
   return paths.has('process.state') && !allProcesses(world).every(({ state }) => isWatched(state)) ? null : paths;
 }

@@ -1,6 +1,5 @@
 /** Calls a property once more, on a world that notes what the property reads. */
 import { indices } from '../../base/collections.ts';
-import { isPlain } from '../../contract/boundary/readers.ts';
 import type { ResultSelection } from '../../contract/names.ts';
 import type { HelperCall } from '../../contract/property.ts';
 import { isCalledByLibrary } from '../../contract/stack-frames.ts';
@@ -130,7 +129,8 @@ export class Reads {
   watch<T>(owner: string, value: T): T {
     if (!isWatched(value) || owner === 'world.system') return value;
     // The proxy of a frozen object could not give further proxies.
-    const create = () => new Proxy(Object.assign(Array.isArray(value) ? [] : {}, value), { get });
+    const create = () =>
+      new Proxy(Object.assign(Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value)), value), { get });
     const get = (holder: object, field: string | symbol, proxy: unknown[]): unknown => {
       const part = Reflect.get(holder, field);
       // `JSON.stringify` asks each object for `toJSON`.
@@ -155,8 +155,8 @@ export class Reads {
   }
 }
 
-/** The methods of a class may refuse a proxy. */
-export const isWatched = (value: unknown) => Array.isArray(value) || (isRecord(value) && isPlain(value));
+/** The methods of a Map, a Set or a typed array refuse a proxy. */
+export const isWatched = (value: unknown) => Array.isArray(value) || (isRecord(value) && !(Symbol.iterator in value));
 
 export function isRecord(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !Array.isArray(value);

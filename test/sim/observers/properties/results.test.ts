@@ -17,10 +17,21 @@ function assess(scenario: object, system = copies, requirement = 'stable after 1
   const { expectations } = run.finish().report;
   run.simulation.restore(start);
   expect(run.finish().report.expectations).toEqual(expectations);
-  return expectations.map(({ result, leftOut, finding }) => ({ result, leftOut, finding }));
+  return expectations.map(({ result, leftOut, finding }, i) => ({
+    result,
+    leftOut: leftOut ?? run.simulation.countLeftOut(PROPERTIES[i]),
+    finding,
+  }));
 }
 
 const both = (result: object) => PROPERTIES.map(() => expect.objectContaining(result));
+
+/** These systems fail with or without their faults. So the first run excuses the failure, and the second one refutes that. */
+const refuted = (excuse: string) => ({
+  result: 'failed',
+  leftOut: { [excuse]: 1 },
+  finding: expect.stringContaining('even without any fault or loss'),
+});
 
 describe('one operation fails at 20s, after the settling time', () => {
   const script = [echo('20s', 'failed'), echo('30s', 'correct')];
@@ -54,9 +65,13 @@ describe('one operation fails at 20s, after the settling time', () => {
     ['during churn', { churn: { joins: '0.1/s' } }],
     ['during churn', { faults: [{ every: '7s', crash: { nodes: 3, restart: '1s' } }] }],
     ['with half of the processes down', at5s({ crash: [2, 3] })],
-    ['because an error budget applies to them', { errorBudget: '50%' }],
-  ])('the pass leaves it out %s: %j', (reason, more) => {
-    expect(assess({ script, ...more })).toEqual(both({ result: 'passed', leftOut: { [reason]: 1 } }));
+  ])('the first run excuses it %s: %j', (excuse, more) => {
+    expect(assess({ script, ...more })).toEqual(both(refuted(excuse)));
+  });
+
+  test('the pass leaves it out if an error budget applies', () => {
+    const leftOut = { 'because an error budget applies to them': 1 };
+    expect(assess({ script, errorBudget: '50%' })).toEqual(both({ result: 'passed', leftOut }));
   });
 
   test('with "always", it violates only "progress"', () => {
@@ -96,7 +111,7 @@ test('a role without a live process excuses a failure', () => {
   const scenario = { nodes: undefined, participants, script: [echo('20s', 'failed'), echo('30s', 'correct')] };
   expect(assess(scenario, system)).toEqual(both({ result: 'failed' }));
   expect(assess({ ...scenario, faults: [{ at: '5s', crash: 's' }] }, system)).toEqual(
-    both({ result: 'passed', leftOut: { 'without a live server': 1 } }),
+    both(refuted('without a live server')),
   );
 });
 
@@ -127,7 +142,7 @@ describe('a system that stays silent from its second request on', () => {
 
   test('has an excuse for "correct results" in a partition that began and ended during the wait', () => {
     const results = assess({ ...silent, faults: [{ at: '25s', isolate: { nodes: 3, for: '1s' } }] }, saboteurs);
-    expect(results).toMatchObject([{ result: 'passed', leftOut: { 'during a partition': 1 } }, { result: 'failed' }]);
+    expect(results).toMatchObject([refuted('during a partition'), { result: 'failed' }]);
   });
 
   test('fails also if the request becomes overdue only after the end', () => {
@@ -143,7 +158,7 @@ test('each failed operation violates the property, or is among those that the pa
     fc.property(fc.uniqueArray(seconds, { maxLength: 2 }), seconds, fc.boolean(), (failures, crashAt, isLossy) => {
       const script = [...failures.map((at) => echo(`${at}.5s`, 'failed')), echo('55s', 'correct')];
       const scenario = { script, faults: [{ at: `${crashAt}s`, crash: 3 }], network: { loss: isLossy ? 0.1 : 0 } };
-      const isViolated = !isLossy && failures.some((at) => at >= crashAt + 5);
+      const isViolated = failures.some((at) => at >= crashAt + 5);
       for (const { result, leftOut = {} } of assess(scenario, copies, 'stable within 5s of the last fault')) {
         expect(result).toBe(isViolated ? 'failed' : 'passed');
         if (!isViolated) expect(Object.values(leftOut).reduce((a, b) => a + b, 0)).toBe(failures.length);
