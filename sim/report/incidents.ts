@@ -13,6 +13,7 @@ import { describeDamage } from '../observers/recovery/damage.ts';
 import { type Firing, isEndedByRestart } from '../observers/recovery/fault-log.ts';
 import type { Reaction } from '../observers/recovery/reactions.ts';
 import type { Recovery } from '../observers/recovery/recoveries.ts';
+import { RUNNING_TIMEOUT } from '../observers/recovery/running-timeouts.ts';
 import type { Simulation } from '../simulation/simulation.ts';
 import { type BadRequest, listBadRequests } from './bad-requests.ts';
 import { type FaultSpan, listFaultSpans } from './fault-spans.ts';
@@ -25,9 +26,9 @@ export interface Harm {
 }
 
 export interface Repair {
-  /** `none`: no property was false. `open`: one still is. `unknown`: they were not checked. */
+  /** `none`: no property was false. `open`: one still is, or the fault can still do harm. `unknown`: they were not checked. */
   readonly repair: 'done' | 'none' | 'open' | 'unknown';
-  /** When the last of the properties became true. After a failover, that is before the end of the fault. */
+  /** When the last of the properties became true. After a failover that serves all clients, that is before the end of the fault. */
   readonly repairedUs: number | null;
   /** The last event before that time. */
   readonly repairedEvent: number | null;
@@ -80,13 +81,14 @@ export function listIncidents(simulation: Simulation, isChecked = simulation.rec
     repeating,
   );
   const harms = new Map([null, ...timed, ...repeating].map((row) => [row, [] as BadRequest[]]));
-  for (const request of listBadRequests(simulation)) harms.get(findRow(request, timed, repeating))?.push(request);
+  const badRequests = listBadRequests(simulation);
+  for (const request of badRequests) harms.get(findRow(request, timed, repeating))?.push(request);
   const stops = groupStops(simulation);
   const incidents = [repeating, timed].flatMap((rows) =>
     rows.map((row, index) => ({
       ...describeFaults(row),
       detectedUs: findDetectionUs(row, rows[index + 1]?.beganUs ?? Infinity, stops, simulation),
-      ...describeRepair(row),
+      ...describeRepair(row, badRequests),
       ...countHarm(harms.get(row)),
     })),
   );
@@ -141,14 +143,29 @@ function describeFaults({ spans, beganUs }: Row) {
 const hasDamage = ({ repaired, damage }: Recovery, sinceUs: number) =>
   damage !== null || (repaired !== null && repaired.us > sinceUs);
 
-function describeRepair({ recovery, beganUs }: Row): Repair {
+function describeRepair({ recovery, beganUs }: Row, badRequests: readonly BadRequest[]): Repair {
   const nothing = { repairedUs: null, repairedEvent: null, properties: [], state: null };
   if (recovery === undefined) return { repair: 'unknown', ...nothing };
-  const { damage, repaired, properties, order } = recovery;
+  const { damage, repaired, properties, order, recoveredUs, event, awaitsTimeout } = recovery;
   if (damage !== null)
     return { repair: 'open', ...nothing, properties: [damage.property ?? []].flat(), state: describeDamage(damage) };
+  if (awaitsTimeout) return { repair: 'open', ...nothing, state: RUNNING_TIMEOUT };
   if (repaired === null || !hasDamage(recovery, beganUs)) return { repair: 'none', ...nothing };
-  return { repair: 'done', repairedUs: repaired.us, repairedEvent: repaired.event, properties, state: order };
+  const done = { repair: 'done', properties, state: order } as const;
+  if (!hasFailures(badRequests, repaired.us, recoveredUs ?? Infinity))
+    return { ...done, repairedUs: repaired.us, repairedEvent: repaired.event };
+  if (recoveredUs === null) return { repair: 'open', ...nothing, state: 'requests still fail while the fault lasts' };
+  return { ...done, repairedUs: recoveredUs, repairedEvent: event };
+}
+
+/**
+ * No state shows whether a link or a disk is too slow. So a repair before the end of a fault counts
+ * only if the requests that began in between confirm it. An unserved request has not tested it.
+ */
+function hasFailures(badRequests: readonly BadRequest[], fromUs: number, untilUs: number): boolean {
+  return (
+    fromUs < untilUs && badRequests.some(({ id, startUs }) => id !== null && startUs > fromUs && startUs <= untilUs)
+  );
 }
 
 function findDetectionUs({ spans, beganUs }: Row, untilUs: number, stops: Stops, { reactions }: Simulation) {

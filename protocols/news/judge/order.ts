@@ -1,12 +1,14 @@
 /** What "in order" means for the news cluster. */
 import type { Property, Violation } from '../../../sim/protocol.ts';
-import { type NameIn, requireNoOutage, requireRunning } from '../../common/order.ts';
+import { type Dependency, type NameIn, requireConnected, requireNoOutage, requireRunning } from '../../common/order.ts';
 import { liveIn, nameOf, violation } from '../../common/world.ts';
 import type { AssignmentRow } from '../database/statements.ts';
 import { get, has, keysOf, newsKey } from '../database/tables.ts';
+import type { State } from '../state.ts';
 import type { NewsTypes, NewsWorld } from '../types.ts';
 import { servedBy } from './ground-truth.ts';
 import { changesDuty, changesView, type PROPERTIES, touchesJudge } from './properties.ts';
+import { findGateway } from './stalls.ts';
 import { type JudgeState, numberKey } from './state.ts';
 
 export const TRANSIENT_PROPERTIES = {
@@ -40,8 +42,13 @@ export const TRANSIENT_PROPERTIES = {
     description: 'The agent of each live client is alive, unless clients try other agents.',
     source: 'Flaw 6, no fail-over',
     check: checkAgentsInUse,
-    touchedBy: (before, after) => before.role === 'client' && after.role === 'client' && before.agent !== after.agent,
+    touchedBy: changesAgent,
   },
+  'no client is cut off': requireConnected<NewsTypes, JudgeState>(
+    'No partition separates a live client from all agents that it would try, or from the service of an area.',
+    listDependencies,
+    changesAgent,
+  ),
   'each publication stored once': {
     description:
       'The database holds no publication twice, and lacks none that was acknowledged. It holds again once the copies, or the area, are deleted.',
@@ -59,8 +66,22 @@ export const IN_ORDER: readonly NameIn<typeof PROPERTIES, typeof TRANSIENT_PROPE
   'routes up to date',
   'no replica overloaded',
   'no client keeps a dead agent',
+  'no client is cut off',
   'each publication stored once',
 ];
+
+function changesAgent(before: State, after: State): boolean {
+  return before.role === 'client' && after.role === 'client' && before.agent !== after.agent;
+}
+
+function listDependencies(world: NewsWorld, judgeState: JudgeState): readonly Dependency[] {
+  const gateways = new Set(keysOf(judgeState.tables.areas).flatMap((area) => findGateway(judgeState, area) ?? []));
+  const services = [...gateways].map((gateway) => [gateway]);
+  return liveIn(world, 'client').flatMap(([client, { agents, agent }]) => {
+    const tried = world.config.traits.triesOtherAgents ? agents : [agents[agent]];
+    return [tried, ...services].map((alternatives): Dependency => [client, alternatives]);
+  });
+}
 
 function checkRoutes(world: NewsWorld, judgeState: JudgeState): Violation | null {
   const isOutdated = ({ area, commission }: AssignmentRow) =>
