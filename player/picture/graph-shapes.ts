@@ -26,36 +26,50 @@ const MAX_LAID_OUT_ANEW = 48;
 /** In a run that stands still, a graph with this share of the last edges is the same one, changed. */
 const MIN_SHARED = 0.8;
 
-/** Most frames of a run have the same graph, and a force layout is slow. */
-let last: { readonly ids: readonly number[]; readonly edges: readonly Edge[]; readonly shape: GraphShape } | null =
-  null;
-/** Of the last force layout, by the ids of the nodes. */
-let positions: ReadonlyMap<number, Point> = new Map();
+interface Drawn {
+  readonly ids: readonly number[];
+  readonly edges: readonly Edge[];
+  readonly shape: GraphShape;
+  /** Of a force layout, by the ids of the nodes. */
+  readonly positions?: ReadonlyMap<number, Point>;
+}
+
+/** The last graph of the whole picture, and of each region. Most frames have the same, and a force layout is slow. */
+const lastDrawn = new Map<number | undefined, Drawn>();
 
 /**
  * @param edges each only once.
  * @param ids what identifies each node from frame to frame.
  */
-export function findShape(size: number, edges: readonly Edge[], ids = indices(size), isMoving = false): GraphShape {
+export function findShape(
+  size: number,
+  edges: readonly Edge[],
+  ids = indices(size),
+  isMoving = false,
+  region?: number,
+): GraphShape {
+  const last = lastDrawn.get(region);
   const isAsBefore = ([a, b]: Edge, index: number) => last?.edges[index][0] === a && last.edges[index][1] === b;
-  if (last?.ids.length !== size || last.edges.length !== edges.length || !edges.every(isAsBefore))
-    last = { ids, edges, shape: classify(size, edges) ?? placeFreely(ids, edges, isMoving) };
-  return last.shape;
+  if (last?.ids.length === size && last.edges.length === edges.length && edges.every(isAsBefore)) return last.shape;
+  const shape = classify(size, edges);
+  const drawn = shape === null ? placeFreely(ids, edges, isMoving, last) : { ids, edges, shape };
+  lastDrawn.set(region, drawn);
+  return drawn.shape;
 }
 
-function placeFreely(ids: readonly number[], edges: readonly Edge[], isMoving: boolean): GraphShape {
-  const earlier = ids.map((id) => positions.get(id));
+function placeFreely(ids: readonly number[], edges: readonly Edge[], isMoving: boolean, last?: Drawn): Drawn {
+  const earlier = ids.map((id) => last?.positions?.get(id));
   const continues =
     ids.length > MAX_LAID_OUT_ANEW &&
-    last?.shape.kind === 'other' &&
-    (isMoving ? earlier.filter(Boolean).length / ids.length : shareOfLastEdges(ids, edges)) >= MIN_SHARED;
+    last?.positions !== undefined &&
+    (isMoving ? earlier.filter(Boolean).length / ids.length : shareOfLastEdges(ids, edges, last)) >= MIN_SHARED;
   const points = layOutByForces(ids.length, edges, continues ? earlier : undefined);
-  positions = new Map(ids.map((id, index) => [id, points[index]]));
-  return { kind: 'other', points: normalize(points) };
+  const positions = new Map(ids.map((id, index) => [id, points[index]]));
+  return { ids, edges, shape: { kind: 'other', points: normalize(points) }, positions };
 }
 
-function shareOfLastEdges(ids: readonly number[], edges: readonly Edge[]): number {
-  const known = new Set(last?.edges.map(([a, b]) => `${last?.ids[a]} ${last?.ids[b]}`));
+function shareOfLastEdges(ids: readonly number[], edges: readonly Edge[], last: Drawn): number {
+  const known = new Set(last.edges.map(([a, b]) => `${last.ids[a]} ${last.ids[b]}`));
   return edges.filter(([a, b]) => known.has(`${ids[a]} ${ids[b]}`)).length / Math.max(known.size, edges.length);
 }
 

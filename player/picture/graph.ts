@@ -40,7 +40,9 @@ export function graph(scene: ShownScene, layout: SceneLayout): readonly Arrow[] 
   // The first row is for the facts.
   const whole = { left: 1, right: width - 1, top: isTerminal ? 2 : 3, bottom: height };
   const [area, chart] =
-    curves === undefined ? [whole, null] : splitForCurves(whole, isTerminal, curves.title !== undefined);
+    curves === undefined || scene.region !== undefined
+      ? [whole, null]
+      : splitForCurves(whole, isTerminal, curves.title !== undefined);
   if (isTerminal && isRoster(scene)) placeRoster(scene, area, layout);
   else placeNodes(scene, area, layout);
   if (curves !== undefined && chart !== null) drawCurves(curves, chart, layout);
@@ -53,7 +55,7 @@ function placeNodes(scene: ShownScene, area: Box, layout: SceneLayout): void {
   const nodes = marks.filter(({ beside }) => beside === undefined);
   const edges = listEdges(nodes, scene);
   const ids = nodes.map(({ process }, index) => process ?? -1 - index);
-  const shape = findShape(nodes.length, edges, ids, scene.isMoving);
+  const shape = findShape(nodes.length, edges, ids, scene.isMoving, scene.region);
   const positions = fitShape(shape, nodes.length, area, isTerminal);
   const centre = isOnCircle(shape, nodes.length)
     ? { x: (area.left + area.right) / 2, y: (area.top + area.bottom) / 2 }

@@ -1,10 +1,13 @@
 /**
  * The pointers of a ring, and where they are wrong. It reads only the scene, so it works for any ring:
  * a running node with a `successor` is a member, and a pointer is right if it leads to the nearest member.
+ * If the scene is split, that is the nearest one in its region.
  */
+
 import { SECOND } from '../../sim/base/time.ts';
 import type { Address, World } from '../../sim/index.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
+import { findRegion } from './sides.ts';
 
 const POINTER_KINDS = ['successor', 'predecessor'] as const;
 /** A start or a stop counts as a change of the ring for this long. */
@@ -25,6 +28,8 @@ export interface RingPeer extends Pick<ShownNode, 'at' | 'label' | 'state'> {
   /** Its identifier, or empty. */
   readonly note: string;
   readonly isMember: boolean;
+  /** The name of its region, if the scene is split. */
+  readonly side?: string | undefined;
   readonly hasRestarted: boolean;
   /** When it started or stopped, if that was within `CHANGE_US`. */
   readonly changedUs: number | null;
@@ -47,14 +52,16 @@ export const hasStopped = (node: Pick<ShownNode, 'state'>) => hasCrashed(node) |
 type ProcessNode = ShownNode & { readonly process: Address };
 
 export function readRing(scene: ShownScene, world: World): RingState {
-  const { marks, isSample } = scene;
+  const { marks, isSample, split } = scene;
   const nodes = marks.filter((node): node is ProcessNode => node.process !== undefined).sort((a, b) => a.at - b.at);
   // In a sample, the nearest member may be missing.
   const members = isSample ? [] : nodes.filter((node) => node.successor !== undefined && !hasStopped(node));
-  const ranks = new Map(members.map((node, rank) => [node, rank]));
+  const circles = [...Map.groupBy(members, ({ process }) => findRegion(split, process)).values()];
+  const pointers = new Map(circles.flatMap((own) => own.map((node, rank) => [node, listPointers(own, rank)])));
+  const nameSide = ({ process }: ProcessNode) => split?.regions[findRegion(split, process)]?.name;
   return {
     timeUs: world.nowUs,
-    peers: nodes.map((node) => toPeer(node, listPointers(members, ranks.get(node)), world)),
+    peers: nodes.map((node) => toPeer(node, pointers.get(node) ?? [], nameSide(node), world)),
     key: marks.find(({ process, isNamed }) => process === undefined && isNamed),
     returned: findReturned(nodes, scene)?.process,
   };
@@ -68,8 +75,7 @@ function findReturned(nodes: readonly ProcessNode[], { callouts, showsAllTables 
   return marked ?? (callouts === undefined || showsAllTables ? undefined : nodes.find(({ isNamed }) => isNamed));
 }
 
-function listPointers(members: readonly ProcessNode[], rank: number | undefined): readonly Pointer[] {
-  if (rank === undefined) return [];
+function listPointers(members: readonly ProcessNode[], rank: number): readonly Pointer[] {
   return POINTER_KINDS.flatMap((kind) => {
     const to = members[rank][kind];
     const nearest = members[(rank + (kind === 'successor' ? 1 : members.length - 1)) % members.length];
@@ -77,13 +83,13 @@ function listPointers(members: readonly ProcessNode[], rank: number | undefined)
   });
 }
 
-function toPeer(node: ProcessNode, pointers: readonly Pointer[], world: World): RingPeer {
+function toPeer(node: ProcessNode, pointers: readonly Pointer[], side: string | undefined, world: World): RingPeer {
   const { process, at, state, note = '' } = node;
   const { name, incarnation, startedAtUs, stoppedAtUs } = world.process(process);
   const lastUs = Math.max(startedAtUs, stoppedAtUs ?? 0);
   const changedUs = lastUs > 0 && world.nowUs < lastUs + CHANGE_US ? lastUs : null;
   const [label, isMember, hasRestarted] = [node.label || name, pointers.length > 0, incarnation > 1];
-  return { process, at, label, state, note, isMember, hasRestarted, changedUs, pointers };
+  return { process, at, label, state, note, isMember, side, hasRestarted, changedUs, pointers };
 }
 
 /** The first member at or after that place. */
@@ -93,8 +99,10 @@ export function findOwner({ peers }: RingState, at: number): RingPeer | undefine
 
 /** The peers in the middle of the places where a pointer is wrong. Crashes come first, and then the oldest. */
 export function listDamage({ peers }: RingState): readonly RingPeer[] {
-  const centres = peers.flatMap(({ pointers }, index) =>
-    pointers.filter(isWrongPointer).map((pointer) => findCentre(pointer, listGap(peers, index, pointer))),
+  const centres = [...Map.groupBy(peers, ({ side }) => side).values()].flatMap((own) =>
+    own.flatMap(({ pointers }, index) =>
+      pointers.filter(isWrongPointer).map((pointer) => findCentre(pointer, listGap(own, index, pointer))),
+    ),
   );
   return [...new Set(centres)].sort((a, b) => Number(hasCrashed(b)) - Number(hasCrashed(a)) || byAge(a, b));
 }

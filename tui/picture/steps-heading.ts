@@ -51,7 +51,7 @@ function headSteps(view: ViewModel, columns: number, isCut: boolean): readonly S
   const { scene, followed, texts } = view;
   const title: Span = ['Steps', STRONG];
   const hasOwn = scene.detail.length > 0 && (!scene.hasRoute || scene.route !== undefined);
-  if (!isDrawnWithBoxes(scene, columns) && scene.cuts?.length && !scene.showsChanges)
+  if (!isDrawnWithBoxes(scene, columns) && listCaptions(scene).length > 0 && !scene.showsChanges)
     return ruleSpans(detailSpans(view, columns - 1), columns);
   const hasRequest = followed !== null && scene.steps?.every(({ message }) => message !== undefined);
   const text: readonly Span[] = hasOwn

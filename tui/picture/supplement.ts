@@ -21,8 +21,9 @@ export function supplementRows(scene: ViewModel['scene'], rows: number): number 
   if (indexes !== undefined) return Math.floor(rows * (stepsBack && rows < 24 ? 0.3 : 0.4));
   if (tree === undefined && curve === undefined)
     return list === undefined ? 0 : Math.floor(rows * (rows < 24 ? 0.18 : 0.25));
-  // A matrix needs three rows besides those of its nodes.
-  const left = Math.min(11, Math.floor(rows * 0.45), isSmall ? rows - marks.length - 3 : Infinity);
+  // A matrix needs three rows besides those of its nodes, and two for each side of a partition.
+  const needed = marks.length + 3 + 2 * (scene.split?.regions.length ?? 0);
+  const left = Math.min(11, Math.floor(rows * 0.45), isSmall ? rows - needed : Infinity);
   return left < 4 ? 0 : left;
 }
 

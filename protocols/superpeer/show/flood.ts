@@ -99,6 +99,7 @@ export function drawAsGraph(
     ],
     arrows: arrows.map((arrow) => ({ ...arrow, words: [], isDuplicate: flood?.duplicates.has(arrow) === true })),
     card: mesh.card,
+    beliefs: mesh.beliefs,
     facts: [[counted(superpeers.length, 'superpeer')], [`TTL ${world.config.ttl}`], ...damage],
     ...(flood !== null && describeFlood(flood, world, followed)),
   };

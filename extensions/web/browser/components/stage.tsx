@@ -163,7 +163,9 @@ export function ScreenReaderTable({ page }: { readonly page: PageState }) {
   for (const { process, rows } of page.scene.form === 'lanes' ? [] : (page.scene.indexes ?? []))
     words.get(process)?.push(...rows.map(({ file, node }) => `${file} → ${node}`));
   const listed = page.scene.isSample ? page.peers.filter(({ address }) => words.has(address)) : page.peers;
-  const partitions = listCaptions(page.scene).slice(0, 1);
+  const { regions = [] } = page.scene.split ?? {};
+  for (const { name, members } of regions) for (const process of members) words.get(process)?.push(tRun(name));
+  const partitions = [...regions.map(({ titles }) => plainText(titles[0])), ...listCaptions(page.scene).slice(0, 1)];
   return (
     <table className="unseen">
       <caption>{[page.sentence, ...partitions].join('. ')}</caption>

@@ -5,6 +5,7 @@
 
 import { plainText } from '../../../../player/picture/legend.ts';
 import type { ShownGrid, ShownScene } from '../../../../player/picture/scene.ts';
+import type { ShownRegion } from '../../../../player/picture/sides.ts';
 import type { RichText, SceneTable } from '../../../../sim/index.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { ENGLISH, language, t, tRun } from './t.ts';
@@ -50,6 +51,7 @@ export function translateScene(scene: ShownScene): ShownScene {
         texts: cut.texts.map((text) => text.replace(/\d+ nodes?/g, tRun)),
       })),
     }),
+    ...(scene.split && { split: { ...scene.split, regions: scene.split.regions.map(translateRegion) } }),
     ...(messages && { messages: messages.map((message) => ({ ...message, label: tRun(message.label) })) }),
     ...(axis && { axis: axis.map((each) => ({ ...each, label: tRun(each.label) })) }),
     ...(facts && { facts: facts.map(translateFact) }),
@@ -70,6 +72,8 @@ function translateFact(words: RichText): RichText {
   return translateRichText(words.map((each) => (typeof each === 'string' ? reword(each) : [reword(each[0]), each[1]])));
 }
 
+const translateRegion = (region: ShownRegion) => ({ ...region, titles: region.titles.map(translateParts) });
+
 function translateTable(table: SceneTable): SceneTable {
   const rows = table.rows.map((row) => ({ ...row, ...(row.note && { note: translateRichText(row.note) }) }));
   return { ...table, title: tRun(table.title), columns: table.columns.map(tRun), rows };
@@ -89,12 +93,15 @@ function translateGrid(grid: ShownGrid): ShownGrid {
   };
 }
 
+const translateParts = (words: RichText): RichText =>
+  words.map((each) => (typeof each === 'string' ? tRun(each) : [tRun(each[0]), each[1]]));
+
 /**
  * Translates the whole sentence, then restores the colours of its parts. An operation with its
  * response (`a → b`), or a sentence without a translation, is translated part by part.
  */
 export function translateRichText(words: RichText): RichText {
-  const parts = words.map((each) => (typeof each === 'string' ? tRun(each) : ([tRun(each[0]), each[1]] as const)));
+  const parts = translateParts(words);
   const english = plainText(words);
   const whole = tRun(english);
   if (whole === english || words.includes(' → ') || whole === plainText(parts)) return parts;

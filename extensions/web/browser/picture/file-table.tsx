@@ -1,10 +1,9 @@
 /** The table of a ring's files, and the button that shows or hides it. */
 import {
-  describeCopy,
   describeFile,
   describeHolders,
   divideFiles,
-  ROLES,
+  listCopyRows,
   summarizeFiles,
 } from '../../../../player/picture/file-table.ts';
 import type { RichText } from '../../../../sim/index.ts';
@@ -67,12 +66,12 @@ export function FileTable({ page: { scene, peers, lesson }, room, act }: FileTab
                 <b>{file.name}</b> <Words words={describeFile(file)} />
               </caption>
               <tbody>
-                {file.copies.map((copy) => (
-                  <tr key={copy.process}>
-                    <th>{nameOf(copy.process)}</th>
-                    <td className="role">{tRun(ROLES[copy.role])}</td>
+                {listCopyRows(file, nameOf).map(({ name, role, words }) => (
+                  <tr key={name || role}>
+                    <th>{name}</th>
+                    <td className="role">{tRun(role)}</td>
                     <td>
-                      <Words words={describeCopy(copy, file)} />
+                      <Words words={words} />
                     </td>
                   </tr>
                 ))}
@@ -88,7 +87,7 @@ export function FileTable({ page: { scene, peers, lesson }, room, act }: FileTab
                 <tr>
                   <th>{t('File')}</th>
                   <th>{tRun('Key')}</th>
-                  <th>{t('Holders, owner first')}</th>
+                  <th>{files.isBySide ? t('Holders by side') : t('Holders, owner first')}</th>
                 </tr>
               </thead>
               <tbody>

@@ -2,7 +2,7 @@
 
 import type { CloseUp } from '../../../../player/picture/close-up.ts';
 import { isRoster } from '../../../../player/picture/roster.ts';
-import { heading, type PlacedNode, type Point } from '../../../../player/picture/scene-layout.ts';
+import { heading, type PlacedNode, type PlacedRing, type Point } from '../../../../player/picture/scene-layout.ts';
 import { INVOLVED } from '../../../../player/picture/weight.ts';
 import { tRun } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';
@@ -68,7 +68,9 @@ export function Picture(props: PictureProps) {
       fontSize={1.72 * unit}
       className={scene.isRequestDimmed ? 'dimmed' : scene.arrows.length > 8 ? 'busy' : undefined}
     >
-      <Band view={view} />
+      {layout.rings.map((ring, index) => (
+        <Band key={index} ring={ring} view={view} />
+      ))}
       {props.closeUp && <CloseUpBand view={view} closeUp={props.closeUp} />}
       {layout.cards.map((card) => (
         <CardFrame key={card.process} card={card} view={view} />
@@ -110,7 +112,7 @@ export function Picture(props: PictureProps) {
       {layout.texts.filter(isInSight).map((text, index) => (
         <text
           key={index}
-          className={text.isLabel ? 'words label' : 'words'}
+          className={`words${text.isLabel ? ' label' : ''}${text.isTitle ? ' title' : ''}`}
           {...pixel(text)}
           textAnchor={ANCHORS[2 * text.align]}
         >
@@ -125,10 +127,10 @@ export function Picture(props: PictureProps) {
  * The ring, with a tick at 0. The arc that contains the key is amber: the peer at its end owns the
  * key.
  */
-function Band({ view: { layout, unit, pixel } }: Pick<PictureProps, 'view'>) {
-  if (layout.ring === null) return null;
-  const [{ x, y }, radius] = [pixel(layout.ring), layout.ring.radius * unit];
-  const nodes = layout.nodes.map(({ node }) => node);
+function Band({ ring, view: { unit, pixel } }: { readonly ring: PlacedRing; readonly view: PictureView }) {
+  const [{ x, y }, radius] = [pixel(ring), ring.radius * unit];
+  const nodes = ring.nodes.map(({ node }) => node);
+  const isClosed = ring.arcs[0]?.length === 1;
   const key = nodes.find(({ process, isNamed }) => process === undefined && isNamed)?.at;
   const live = nodes
     .filter(({ process, state }) => process !== undefined && !['stopped', 'gone', 'new'].includes(state))
@@ -136,15 +138,13 @@ function Band({ view: { layout, unit, pixel } }: Pick<PictureProps, 'view'>) {
   const from = live.findLast((at) => at < (key ?? 0)) ?? live[live.length - 1] - 1;
   const to = live.find((at) => at >= (key ?? 0)) ?? live[0] + 1;
   const position = (turn: number) => point({ x: x + radius * heading(turn).x, y: y + radius * heading(turn).y });
+  const arc = (start: number, length: number) =>
+    `M${position(start)}A${radius},${radius} 0 ${Number(length > 0.5)} 1 ${position(start + length)}`;
   return (
     <>
-      <circle className="band" cx={x} cy={y} r={radius} />
-      {key !== undefined && live.length > 1 && (
-        <path
-          className="band sought"
-          d={`M${position(from)}A${radius},${radius} 0 ${Number(to - from > 0.5)} 1 ${position(to)}`}
-        />
-      )}
+      <circle className={isClosed ? 'band' : 'band open'} cx={x} cy={y} r={radius} />
+      {!isClosed && <path className="band" d={ring.arcs.map(({ start, length }) => arc(start, length)).join('')} />}
+      {key !== undefined && isClosed && live.length > 1 && <path className="band sought" d={arc(from, to - from)} />}
       <path className="tick" d={`M${position(0)}v-12`} />
     </>
   );
@@ -158,9 +158,12 @@ function CloseUpBand({
   readonly view: PictureView;
   readonly closeUp: CloseUp;
 }) {
-  const turns = closeUp.peers.flatMap(({ process }) => layout.findNode(process)?.node.at ?? []);
-  if (layout.ring === null || turns.length === 0) return null;
-  const [{ x, y }, radius] = [pixel(layout.ring), layout.ring.radius * unit - 16];
+  const ring = layout.findRing(closeUp.centre);
+  const turns = closeUp.peers.flatMap(
+    ({ process }) => ring?.nodes.find(({ node }) => node.process === process)?.node.at ?? [],
+  );
+  if (ring === undefined || turns.length === 0) return null;
+  const [{ x, y }, radius] = [pixel(ring), ring.radius * unit - 16];
   const [from, length] = [turns[0] - 0.01, ((turns[turns.length - 1] - turns[0] + 1) % 1) + 0.02];
   const position = (turn: number) => point({ x: x + radius * heading(turn).x, y: y + radius * heading(turn).y });
   const path = `M${position(from)}A${radius},${radius} 0 ${Number(length > 0.5)} 1 ${position(from + length)}`;

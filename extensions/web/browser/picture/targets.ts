@@ -21,9 +21,11 @@ function identifierAt(
   { layout, unit, pixel }: PictureView,
   tolerance: number,
 ): Target | null {
-  if (layout.ring === null || scene.places === undefined) return null;
-  const [centre, radius] = [pixel(layout.ring), layout.ring.radius * unit];
-  if (Math.abs(distance(pointer, centre) - radius) > tolerance + 3) return null;
+  const ring = layout.rings.find(
+    (each) => Math.abs(distance(pointer, pixel(each)) - each.radius * unit) <= tolerance + 3,
+  );
+  if (ring === undefined || scene.places === undefined) return null;
+  const [centre, radius] = [pixel(ring), ring.radius * unit];
   const { count } = scene.places;
   const turn = Math.atan2(pointer.x - centre.x, centre.y - pointer.y) / (2 * Math.PI);
   const identifier = Math.round((turn < 0 ? turn + 1 : turn) * count) % count;
