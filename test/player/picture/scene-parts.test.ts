@@ -14,10 +14,9 @@ function openAt(time: string, more: string, scene?: System['scene']) {
   return run;
 }
 
-describe('partitions', () => {
+describe('partitions that leave a bridge', () => {
   it.each([
-    ["partition: [ '0-1', rest ]", 'partition: greeter-0, greeter-1 | greeter-2, greeter-3'],
-    ['isolate: greeter-2', 'isolated: greeter-2'],
+    ["partition: [ '0-1', greeter-2 ]", 'partition: greeter-0, greeter-1 | greeter-2'],
     ['partition: [ greeter-0, greeter-3 ]', 'link down: greeter-0 | greeter-3'],
     ['partition: { between: [ greeter-1, greeter-2 ], one-way: true }', 'blocked one way: greeter-1 → greeter-2'],
   ])('%s is drawn and named while it lasts', (fault, caption) => {

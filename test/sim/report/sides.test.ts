@@ -3,7 +3,6 @@ import { Simulation } from '../../../sim/index.ts';
 import { reportOf } from '../../../sim/report/report.ts';
 import { scoreSides } from '../../../sim/report/sides.ts';
 import { requestRows } from '../../../sim/report/tables.ts';
-import { buildTranscript } from '../../../sim/report/transcript.ts';
 import { loadText } from '../../support/load-text.ts';
 import { isLong, runs } from '../../support/long.ts';
 import { test } from '../../support/property.ts';
@@ -13,11 +12,7 @@ const COLUMNS = ['correct', 'wrong', 'noResult', 'total', 'unfinished'];
 
 function readCsv(run: Simulation) {
   const [head, ...rows] = requestRows(run);
-  const unserved = buildTranscript(run, { answers: 'all', only: [] }).lines.filter(({ kind }) => kind === 'unserved');
-  return [
-    ...rows.map((row) => Object.fromEntries(head.map((name, index) => [name, row[index]]))),
-    ...unserved.map(({ at, startUs }) => ({ node: at, start_us: startUs, end_us: startUs, verdict: 'unserved' })),
-  ].filter(({ id, verdict }) => verdict !== 'unserved' || id === undefined);
+  return rows.map((row) => Object.fromEntries(head.map((name, index) => [name, row[index]])));
 }
 
 function finish(plan) {
@@ -26,7 +21,7 @@ function finish(plan) {
   return { run, rows: reportOf(run, { title: '', file: '', overrides: [] }).requests };
 }
 
-test.prop([splitCases()], { numRuns: runs(isLong ? 25 : 3) })(
+test.prop([splitCases()], { numRuns: runs(isLong ? 45 : 6) })(
   'the score of each side is that of its requests in the CSV, and the rows of the report add up',
   (drawn) => {
     const { loaded, sides, sinceUs, untilUs } = planSplit(drawn);

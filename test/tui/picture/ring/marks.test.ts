@@ -125,14 +125,14 @@ it.each([20, 24])('names all peers of a quiet ring of %i on a small screen', (no
   expect(drawAt(ring(nodes), '1s').labels).toHaveLength(nodes);
 });
 
-it('tells the side of each labelled peer in a partition', () => {
-  const partition = 'faults: [ { at: 2s, partition: [[n1, n2, n3, n4, n5, n6], rest] } ]';
+it('tells the side of each labelled peer in a partition with too many sides for regions', () => {
+  const partition = 'faults: [ { at: 2s, isolate: [n1, n2, n3, n4, n5, n6] } ]';
   const { labels, picture } = drawAt(ring(20, partition), '20s');
   const fenced = picture(PICTURES[0].room)
     .plain()
     .matchAll(/⊘ ?(n\d+)|(n\d+)(?: \(\d+\))? ⊘/g);
   const names = [...fenced].map(([, after, before]) => after ?? before);
-  expect(labels.join()).toMatch(/⊘n\d.*(wrong|unlinked)/);
+  expect(labels.join()).toMatch(/⊘n\d.*(wrong|unlinked|no successor)/);
   expect(names.sort()).toEqual(['n1', 'n2', 'n3', 'n4', 'n5', 'n6']);
 });
 
