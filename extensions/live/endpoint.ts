@@ -1,16 +1,19 @@
 /**
  * The sockets of one process: datagrams over UDP and requests over HTTP, on the same port number.
  * A message travels as JSON, `{ network, from, message }`. A request is a `POST /peer`.
+ * Ordered messages share one socket for each pair, which begins as an HTTP upgrade (`connections.ts`).
  */
 import type { RemoteInfo, Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { request as httpRequest, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { unescape as decodeComponent } from 'node:querystring';
+import type { Duplex } from 'node:stream';
 import { memoize } from '../../sim/base/collections.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import type { FailureReason } from '../../sim/contract/input.ts';
 import type { Address, Kinded } from '../../sim/contract/protocol-types.ts';
-import { createJsonServer, HttpError, type JsonResponse, LIMITS, parseJson, readJson } from './http.ts';
+import { createJsonServer, HttpError, type JsonResponse, LIMITS, parseJson, readJson, UPGRADE } from './http.ts';
 import { isOwnUser } from './socket-owner.ts';
 import { bindUdp, confineMulticast, joinGroup, type SocketAddress } from './udp.ts';
 
@@ -48,6 +51,8 @@ export interface Receiver {
   onDatagram(from: Address, message: Kinded, group: string | null, isExternal: boolean): void;
   /** @returns the reply. @throws HttpError */
   onRequest(from: Address, message: Kinded, closed: AbortSignal): Promise<Kinded>;
+  /** A peer wants a socket for ordered messages. @throws HttpError */
+  onConnection(from: Address, accept: () => Duplex): void;
 }
 
 interface Envelope {
@@ -59,6 +64,8 @@ interface Envelope {
 
 const PEER_PATH = '/peer';
 const SECRET_HEADER = 'peerscope-secret';
+/** Who asks for an upgrade: the JSON of `{ network, from }`, as a URL component. */
+const SENDER_HEADER = 'peerscope-sender';
 /** The statuses of input that makes no sense. */
 const MALFORMED = [400, 413];
 /** The largest payload of UDP over IPv4. */
@@ -106,7 +113,12 @@ export class Endpoint {
     const count = (status: number) => {
       if (MALFORMED.includes(status)) this.dropped.malformed++;
     };
-    this.server = createJsonServer({ host, count, respond: (request, closed) => this.respond(request, closed) });
+    this.server = createJsonServer({
+      host,
+      count,
+      respond: (request, closed) => this.respond(request, closed),
+      upgrade: (request, accept) => this.upgrade(request, accept),
+    });
     await once(this.server.listen(wanted, host), 'listening');
     this.server.on('error', () => {});
     const { port } = this.server.address() as AddressInfo;
@@ -193,6 +205,51 @@ export class Endpoint {
     }
   }
 
+  /**
+   * Opens a socket for ordered messages.
+   * @returns `busy` if the peer has such a socket to this process already, or is opening one.
+   */
+  async connect(to: Address, signal: AbortSignal): Promise<Duplex | FailureReason | 'busy'> {
+    const target = this.book[to];
+    if (target === undefined) return 'unreachable';
+    const { network, self: from, secret } = this.options;
+    const sender = encodeURIComponent(JSON.stringify({ network, from }));
+    const headers = { connection: 'Upgrade', upgrade: UPGRADE, [SENDER_HEADER]: sender };
+    const request = httpRequest({ ...target, family: 4, path: PEER_PATH, agent: false, signal, headers });
+    if (secret !== undefined) request.setHeader(SECRET_HEADER, secret);
+    const { promise, resolve } = Promise.withResolvers<Duplex | FailureReason | 'busy'>();
+    const giveUp = (reason: FailureReason | 'busy') => {
+      resolve(reason);
+      request.destroy();
+    };
+    request.setTimeout(LIMITS.requestMs, () => giveUp('timeout'));
+    request.on('error', ({ code = '' }: NodeJS.ErrnoException) => giveUp(FAILURES[code] ?? 'reset'));
+    request.on('response', ({ statusCode }) => giveUp(statusCode === 409 ? 'busy' : 'refused'));
+    request.on('upgrade', (_response, socket, head) => {
+      socket
+        .on('error', () => {})
+        .setTimeout(0)
+        .unshift(head);
+      resolve(socket);
+    });
+    request.end();
+    return promise;
+  }
+
+  /** The line of an ordered message, without its line break. */
+  encodeLine(message: Kinded): string {
+    const line = this.wrap(message);
+    this.warnIfTooLarge(`message "${message.kind}"`, line);
+    return line;
+  }
+
+  /** Null if the line is malformed. */
+  decodeLine(line: string): Kinded | null {
+    const envelope = this.unwrap(parseJson(line));
+    if (envelope === null) this.dropped.malformed++;
+    return envelope?.message ?? null;
+  }
+
   private wrap(message: Kinded, group?: string): string {
     return JSON.stringify({ network: this.options.network, from: this.options.self, message, group });
   }
@@ -210,10 +267,8 @@ export class Endpoint {
   }
 
   private async respond(request: IncomingMessage, closed: AbortSignal): Promise<JsonResponse> {
-    const { serveClient, network, secret, self } = this.options;
-    const isAdmitted = secret === undefined || request.headers[SECRET_HEADER] === secret;
-    if (!isAdmitted && !(await isOwnConnection(request.socket)))
-      throw new HttpError(403, 'only the user who has started this network may send it requests');
+    const { serveClient, network, self } = this.options;
+    await this.admit(request);
     const receiver = await this.receiver;
     if (request.url !== PEER_PATH || request.method !== 'POST') {
       if (serveClient === undefined) throw new HttpError(404, 'this process has no routes for clients');
@@ -226,12 +281,29 @@ export class Endpoint {
     return { status: 200, body: { network, from: self, message } };
   }
 
+  private async upgrade(request: IncomingMessage, accept: () => Duplex): Promise<void> {
+    await this.admit(request);
+    const sender = parseJson(decodeComponent(String(request.headers[SENDER_HEADER])));
+    if (!this.isMember(sender)) throw new HttpError(400, 'this is no process of this network');
+    (await this.receiver).onConnection(sender.from, accept);
+  }
+
+  private async admit({ headers, socket }: IncomingMessage): Promise<void> {
+    const { secret } = this.options;
+    if (secret !== undefined && headers[SECRET_HEADER] !== secret && !(await isOwnConnection(socket)))
+      throw new HttpError(403, 'only the user who has started this network may send it requests');
+  }
+
+  private isMember(sender: unknown): sender is Pick<Envelope, 'network' | 'from'> {
+    const { network, from } = (sender ?? {}) as Partial<Envelope>;
+    return network === this.options.network && Number.isInteger(from) && this.book[from as number] != null;
+  }
+
   private unwrap(value: unknown): Envelope | null {
-    const { network, from, message, group = '' } = (value ?? {}) as Partial<Envelope>;
+    const { message, group = '' } = (value ?? {}) as Partial<Envelope>;
     const { kinds } = this.options;
-    const isMember = network === this.options.network && Number.isInteger(from) && this.book[from as number] != null;
     const isKnown = typeof message?.kind === 'string' && (kinds?.includes(message.kind) ?? true);
-    return isMember && isKnown && typeof group === 'string' ? (value as Envelope) : null;
+    return this.isMember(value) && isKnown && typeof group === 'string' ? (value as Envelope) : null;
   }
 
   /** Anybody on this host may send a text. Without an address, the receiver counts as its sender. */

@@ -1,5 +1,6 @@
 /** An HTTP server with limits, which refuses requests that a web page makes. */
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { createServer, type IncomingMessage, type Server, type ServerResponse, STATUS_CODES } from 'node:http';
+import type { Duplex } from 'node:stream';
 import { isOwnHost } from '../../loader/process/host-header.ts';
 
 export const LIMITS = {
@@ -12,6 +13,9 @@ export const LIMITS = {
   requestMs: 10_000,
   idleMs: 120_000,
 } as const;
+
+/** The name of the protocol in which two processes exchange ordered messages. */
+export const UPGRADE = 'peerscope';
 
 type Headers = Readonly<Record<string, string>>;
 
@@ -39,13 +43,25 @@ export interface Handler {
   readonly host: string;
   /** @param closed is aborted when the connection ends. @throws HttpError */
   respond(request: IncomingMessage, closed: AbortSignal): Promise<JsonResponse>;
+  /**
+   * Gets a request to use its socket for another protocol.
+   * @param accept sends the response, and returns the socket. @throws HttpError to refuse.
+   */
+  upgrade?(request: IncomingMessage, accept: () => Duplex): Promise<void>;
   /** Gets the status of each response, and 400 for what is no HTTP. */
   count(status: number): void;
 }
 
 export function createJsonServer(handler: Handler): Server {
   const { requestMs, idleMs, connections } = LIMITS;
-  const options = { headersTimeout: requestMs, requestTimeout: requestMs, connectionsCheckingInterval: 1_000 };
+  const options = {
+    headersTimeout: requestMs,
+    requestTimeout: requestMs,
+    connectionsCheckingInterval: 1_000,
+    // A client may offer HTTP/2 with an ordinary request.
+    shouldUpgradeCallback: ({ headers }: IncomingMessage) =>
+      headers.upgrade === UPGRADE && handler.upgrade !== undefined,
+  };
   const server = createServer(options, async (request, response) => {
     const closed = new AbortController();
     response.once('close', () => response.writableEnded || closed.abort());
@@ -54,6 +70,7 @@ export function createJsonServer(handler: Handler): Server {
     handler.count(result.status);
     writeJson(response, result, request.complete);
   });
+  server.on('upgrade', (request, socket) => void upgradeSafely(handler, request, socket));
   server.on('clientError', (error: NodeJS.ErrnoException, socket) => {
     if (error.code !== 'ECONNRESET') handler.count(400);
     if (socket.writable) socket.end('HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n', () => socket.destroy());
@@ -71,6 +88,23 @@ async function respondSafely(handler: Handler, request: IncomingMessage, closed:
     return await handler.respond(request, closed);
   } catch (error) {
     return toErrorResponse(error);
+  }
+}
+
+async function upgradeSafely(handler: Handler, request: IncomingMessage, socket: Duplex): Promise<void> {
+  const accept = () => {
+    socket.write(`HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: ${UPGRADE}\r\n\r\n`);
+    request.socket.setTimeout(0);
+    return socket;
+  };
+  socket.on('error', () => {});
+  try {
+    refuseBrowser(request, handler.host);
+    await handler.upgrade?.(request, accept);
+  } catch (error) {
+    const { status } = toErrorResponse(error);
+    handler.count(status);
+    socket.end(`HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nConnection: close\r\n\r\n`, () => socket.destroy());
   }
 }
 

@@ -34,11 +34,14 @@ const count = z.int().min(0);
 const kinded = z.looseObject({ kind: z.string() });
 const sent = { from: count, message: kinded };
 
+const FAILURES = ['refused', 'timeout', 'unreachable', 'reset'] as const;
+
 const input = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('datagram'), ...sent, group: z.string().nullable() }),
   z.object({ kind: z.literal('request'), ...sent, id: count }),
   z.object({ kind: z.literal('reply'), ...sent }),
-  z.object({ kind: z.literal('failure'), to: z.int(), reason: z.enum(['refused', 'timeout', 'unreachable', 'reset']) }),
+  z.object({ kind: z.literal('failure'), to: z.int(), reason: z.enum(FAILURES) }),
+  z.object({ kind: z.literal('disconnect'), peer: z.int(), reason: z.enum([...FAILURES, 'closed']) }),
   z.object({ kind: z.literal('timer'), timer: kinded }),
   z.object({ kind: z.literal('operation'), id: z.int(), operation: kinded }),
   z.object({ kind: z.literal('leave') }),

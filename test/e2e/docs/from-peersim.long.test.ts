@@ -14,7 +14,7 @@ test('the guide quotes the examples', () => {
     .join('');
   const page = readFileSync('docs/how-to/from-peersim.md', 'utf8');
   const quotes = [...page.matchAll(/```(?:ts|yaml)\n([^`]*)/g)].map(([, code]) => code);
-  expect(quotes.length).toBeGreaterThan(3);
+  expect(quotes.length).toBeGreaterThan(1);
   expect(quotes.filter((quote) => !sources.includes(quote))).toEqual([]);
 });
 

@@ -8,6 +8,8 @@ import { loadText } from '../../../support/load-text.ts';
 
 const EFFECTS = {
   send: (ctx, to) => ctx.send(to, { kind: 'news' }),
+  ordered: (ctx, to, state) => ctx.send(to, { kind: 'letter', number: state.log.push('wrote') }, 'ordered'),
+  disconnect: (ctx, to) => ctx.disconnect(to),
   multicast: (ctx) => ctx.multicast('all', { kind: 'news' }),
   joinGroup: (ctx) => ctx.joinGroup('all'),
   leaveGroup: (ctx) => ctx.leaveGroup('all'),
@@ -34,7 +36,8 @@ function createMachine(rules) {
   return {
     start: (boot, saved, ctx) => react({ log: [`${boot} ${saved}`], request: null, operation: null }, boot, ctx),
     handle(state, { id, ...input }, ctx) {
-      const log = [...state.log, [input.kind, input.from, input.group, input.tag, input.reason].join(' ')];
+      const { kind, from = input.peer, group, tag, reason, message } = input;
+      const log = [...state.log, [kind, from, group, tag, reason, message?.number].join(' ')];
       return react({ ...state, log, ...(id !== undefined && { [input.kind]: id }) }, input.kind, ctx);
     },
   };
@@ -70,7 +73,7 @@ const rule = (at: number, on: string, effect: string, to = 0) => ({ at, on, effe
 
 /** Rules that belong together. Single random rules would seldom lead to a message and its response. */
 const exchange = fc
-  .tuple(process, fc.constantFrom(0, 1, 1, 1, 2, 3), fc.constantFrom('start', 'start', 'operation'), fc.nat(3))
+  .tuple(process, fc.constantFrom(0, 1, 1, 1, 2, 3), fc.constantFrom('start', 'start', 'operation'), fc.nat(5))
   .map(
     ([from, to, on, index]) =>
       [
@@ -78,13 +81,26 @@ const exchange = fc
         [rule(from, on, 'request', to)],
         [rule(from, on, 'request', to), rule(to, 'request', 'reply'), rule(from, 'reply', 'complete')],
         [rule(to, 'start', 'joinGroup'), rule(from, on, 'multicast')],
+        [rule(from, on, 'ordered', to), rule(from, on, 'ordered', to), rule(to, 'datagram', 'ordered', from)],
+        [rule(from, on, 'ordered', to), rule(from, on, 'disconnect', to), rule(to, on, 'ordered', from)],
       ][index],
   );
 
 /** @param isDeterministic leaves out timers and everything that draws a random number. */
 export function randomProtocols(isDeterministic: boolean) {
   const effects = Object.keys(EFFECTS).filter((name) => !(isDeterministic && /Timer|draw/.test(name)));
-  const inputs = ['start', 'start', 'datagram', 'request', 'reply', 'failure', 'timer', 'operation', 'leave'];
+  const inputs = [
+    'start',
+    'start',
+    'datagram',
+    'request',
+    'reply',
+    'failure',
+    'disconnect',
+    'timer',
+    'operation',
+    'leave',
+  ];
   const target = isDeterministic ? who : fc.oneof(who, who, fc.constantFrom('any', ['p0', 'any']));
   const action = fc.oneof(
     { weight: 3, arbitrary: target.map((nodes) => ({ crash: { nodes, restart: 'after 15ms' } })) },
