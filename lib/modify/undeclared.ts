@@ -27,3 +27,10 @@ export function missingHandler(section: 'timers' | 'messages', role: string, kin
     locate,
   };
 }
+
+export const missingDisconnects = (role: string): Mistake => ({
+  subject: `disconnects.${role}`,
+  message: `has no handler for the end of a connection, whose last messages may be lost. Handle it in modify, with disconnects: { ${role}(…) { … } }`,
+  consequence: 'The input was not handled.',
+  locate,
+});
