@@ -49,14 +49,14 @@ export class RunningTimeouts<P extends ProtocolTypes> extends RunReader<P> {
     return request !== null && this.run.world.alive(request.to);
   }
 
-  private isDelayed({ id, from, to, timeout, server, messages }: PendingRequest): boolean {
+  private isDelayed({ id, from, to, timeout, server, hasUndelivered }: PendingRequest): boolean {
     if (timeout === null || !this.isOpen(id)) return false;
     if (timeout.bornUs < this.run.processes[to].startedAtUs) return true;
     if (this.obstacles === null) return false;
     const { stalled, cuts, delaysAny } = this.obstacles;
     if (stalled.has(from) || stalled.has(to)) return true;
     // A long poll has reached its server, and waits for no packet.
-    if (server === 'open' && messages.length === 0) return false;
+    if (server === 'open' && !hasUndelivered) return false;
     return delaysAny || cuts.some((sides) => sides.has(from) && sides.has(to) && sides.get(from) !== sides.get(to));
   }
 
