@@ -1,15 +1,18 @@
 /** How a fault has ended, from its row in the table of faults. A story and the last step of a repair both say this. */
 import { capitalize, counted } from '../../sim/base/format.ts';
+import { findProperty } from '../../sim/contract/progress.ts';
+import { checkProperty } from '../../sim/contract/violation.ts';
 import type { Simulation } from '../../sim/index.ts';
+import { describeDamage } from '../../sim/observers/recovery/damage.ts';
 import { describeRepair, nameIncident } from '../../sim/report/incident-text.ts';
-import { listIncidents } from '../../sim/report/incidents.ts';
+import { type Incident, listIncidents } from '../../sim/report/incidents.ts';
 import { formatHarm, resultOf } from '../../sim/report/requests.ts';
 
 /** More names would not fit into a headline. The list of events has them all. */
 const MAX_NAMED = 2;
 
 /**
- * The repair names properties, and says nothing about requests. So further sentences count those.
+ * The repair is about the system's state, and says nothing about requests. So further sentences count those.
  * @param toldUs the time of the fault that the screen names. A row that began at another time gets its own name.
  */
 export function describeLatestRepair(simulation: Simulation, toldUs: number | null): readonly string[] {
@@ -17,8 +20,7 @@ export function describeLatestRepair(simulation: Simulation, toldUs: number | nu
   const sinceUs = simulation.recoveries.latest?.startUs ?? 0;
   const row = incidents.findLast(({ repairedUs }) => (repairedUs ?? -1) >= sinceUs) ?? incidents.at(-1);
   if (row === undefined) return [];
-  const { length: restored } = row.properties;
-  const repair = describeRepair(restored > MAX_NAMED ? { ...row, state: `${restored} properties hold again` } : row);
+  const repair = describeRepair({ ...row, state: describeState(row, simulation) });
   const harm = formatHarm(row);
   const { length: waiting } = simulation.world
     .pending()
@@ -28,4 +30,23 @@ export function describeLatestRepair(simulation: Simulation, toldUs: number | nu
     ...(harm === '' ? [] : [`Requests: ${harm}.`]),
     ...(waiting === 0 ? [] : [`${counted(waiting, 'earlier request is', 'earlier requests are')} unfinished.`]),
   ];
+}
+
+/** A built-in system says in plain words what the most basic of the properties means. */
+function describeState({ repair, properties, state }: Incident, simulation: Simulation): string | null {
+  const { inOrder = [], headlines } = simulation.plan.system;
+  const clauses = headlines?.properties[inOrder.find((name) => properties.includes(name)) ?? ''];
+  if (clauses !== undefined) return repair === 'done' ? clauses.restored : describePresentDamage(simulation);
+  return properties.length > MAX_NAMED ? `${properties.length} properties hold again` : state;
+}
+
+/** What is broken now, as a clause. Null if nothing is, or if the system does not say what. */
+export function describePresentDamage({ recoveries, plan: { system }, world, judged }: Simulation): string | null {
+  const damage = recoveries.findDamage();
+  if (damage === null) return null;
+  const clauses = system.headlines?.properties[damage.property ?? ''];
+  if (clauses === undefined) return describeDamage(damage);
+  const property = clauses.describeDamage && findProperty(system, damage.property ?? '');
+  const violation = property && checkProperty(property, world, judged);
+  return (violation && clauses.describeDamage?.(violation, world, judged)) ?? damage.message;
 }

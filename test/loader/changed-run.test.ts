@@ -21,6 +21,7 @@ function readLastCommand(lecture: string): readonly string[] {
 
 const ENDINGS = [
   ['chord-replicas', /1m44[.\d]*s +8: download notes.pdf \(key 30\) +✓/],
+  ['chord-partition', /56.4s +9: .*download plan.txt.*\n.*plan.txt v2/],
   ['chord-crash', /12[.\d]*s +2: lookup 59 +✓/],
   ['supernode-crash', / 6s +↳ south: removes zoe/],
   ['superpeer-crash', /searches +3 +0 +0 /],

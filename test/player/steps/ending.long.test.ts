@@ -141,7 +141,7 @@ test('if the run ends during a repair, its last step says what is broken there',
 
 test.each([
   ['10s', /[Rr]epaired after/],
-  ['off', /^Not repaired .*: "ideal ring" is false/],
+  ['off', /^Not repaired .*: .*(out of date|right successor)/],
 ])('with `reunite: %s`, the steps of chord-partition say whether the rings have merged', (reunite, expected) => {
   const text = readFileSync('scenarios/chord-partition.yaml', 'utf8').replace('idBits: 6', `$&, reunite: ${reunite}`);
   const run = openClass(text);

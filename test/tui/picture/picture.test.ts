@@ -148,7 +148,7 @@ it('names the crashed node in a row of a matrix that stands for several', () => 
   expect(draw({ ...matrix, marks, arrows: [] }, { columns: 76, rows: 12 }).plain()).toContain('n1 ✕');
 });
 
-it('a low box and the list of steps count the rows that they leave out', () => {
+it('a low agent keeps the route of the request, and the list of steps counts the rows that it leaves out', () => {
   const { press, screen, view } = openScenario(
     'system: news\nduration: 5s\nnodes: 2\nconfig: { areas: [a, b, c, d, e] }\nscript: { at: 3s, read: { node: user1, area: a } }',
     { size: { columns: 80, rows: 24 } },
@@ -156,7 +156,7 @@ it('a low box and the list of steps count the rows that they leave out', () => {
   press('end');
   const count = (pattern: RegExp) => screen().match(pattern).length;
   const read = (pattern: RegExp) => Number(screen().match(pattern)[1]);
-  expect(count(/│.[a-e] +commission\d/g) + read(/─ (\d+) more ╯/)).toBe(5);
+  expect(screen().match(/│.[a-e] +→commission\d/g)).toEqual([expect.stringContaining('▸a')]);
   expect(count(/^ +\d+\. \S+ +→/gm) + read(/┄ (\d+) more/)).toBe(view().scene.steps.length);
 });
 

@@ -81,7 +81,7 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
                 act={act}
                 hasSteps={!isNarrow && !isEmbedded}
                 invitesClick={invitesClick && hasTwoColumns && !isNarrow && page.inspected === null}
-                introduces={!state.hasActed && !isEmbedded && !(isNarrow && play !== null)}
+                introduces={!state.hasActed && !page.lecture && !isEmbedded && !(isNarrow && play !== null)}
               />
               {!hasOneColumn && !isEmbedded && page.inspected === null && <Inspector page={page} act={act} />}
             </div>

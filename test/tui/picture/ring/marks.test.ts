@@ -165,7 +165,10 @@ it('has the identifiers of the route at 120 × 40', () => {
 });
 
 it('gives unrelated repairs no label while a wrong result is shown', () => {
-  const harness = openScenario(`${churn(8, 64)}expect: [ { lookups correct: { at least: 50% } } ]`);
+  // Beside a close-up, the scene has no unrelated callouts.
+  const harness = openScenario(`${churn(8, 64)}expect: [ { lookups correct: { at least: 50% } } ]`, {
+    isDetailed: true,
+  });
   harness.press('!');
   const { callouts, steps } = harness.view().scene;
   const unrelated = callouts.filter(({ kind, process }) => kind === 'fixed' && !steps.some(({ to }) => to === process));

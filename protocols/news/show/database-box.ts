@@ -1,0 +1,86 @@
+/** What the box of a database says: whether it can commit, how far it lags, and with room to spare its latest items. */
+import { type Address, counted, formatNumber, type SceneBox, type SceneTone } from '../../../sim/protocol.ts';
+import type { NewsRow } from '../database/statements.ts';
+import { changedRows, scan, type Table } from '../database/tables.ts';
+import { canCommit } from '../judge/stalls.ts';
+import type { JudgeState } from '../judge/state.ts';
+import type { DatabaseState } from '../state.ts';
+import type { NewsWorld } from '../types.ts';
+import type { NewsView } from './view.ts';
+
+export type Rows = NonNullable<SceneBox['rows']>;
+
+const MAX_ITEMS = 8;
+
+export const say = (text: string, tone: SceneTone = 'plain'): Rows[number] => ({ words: [[text, tone]] });
+
+/**
+ * The versions of its rows, from long to short.
+ * @param sought the area of the followed request.
+ */
+export function describeDatabase(
+  address: Address,
+  cluster: NewsView,
+  sought: string | null,
+  world: NewsWorld,
+  judgeState: JudgeState,
+): readonly Rows[] {
+  const state = world.process(address).state as DatabaseState;
+  const commits = canCommit(address, world);
+  const lags = commits ? [] : describeLag(state.tables.news, judgeState.tables.news);
+  if (state.duty !== 'primary' && world.alive(address)) return lags.map((lag) => [lag]);
+
+  const [duty, briefDuty] = commits
+    ? [say('✓ can commit', 'right'), say('✓ commits', 'right')]
+    : [say('✗ cannot commit', 'wrong'), say('no commits', 'wrong')];
+  const stocks = commits ? [countItems(state.tables.news)] : lags;
+  // A primary that commits is ahead of the committed items only for a moment.
+  const extra = commits ? 0 : countMissing(state.tables.news, judgeState.tables.news);
+  const summary = [
+    // A single database that works has nothing to say about its duty.
+    ...(commits && cluster.databases.length === 1 ? [] : [duty]),
+    stocks[0],
+    ...(extra === 0 ? [] : [say(`${formatNumber(extra)} not committed`, 'wrong')]),
+  ];
+  const items = listItems(state, cluster, sought);
+  const flawed = items.filter(({ isMarked }) => isMarked).slice(0, 1);
+  return [
+    ...items.map((_, omitted) => [...summary, ...items.slice(0, items.length - omitted)]),
+    ...(commits && flawed.length > 0 ? [flawed] : []),
+    summary,
+    ...[duty, briefDuty].flatMap((head) => stocks.map((stock) => [head, stock])),
+    [duty],
+    [briefDuty],
+  ];
+}
+
+const countItems = ({ size }: Table<NewsRow>) => (size === 0 ? say('no news', 'quiet') : say(counted(size, 'item')));
+
+/** How many of the committed items a database lacks: one row, from long to short. */
+function describeLag(own: Table<NewsRow>, committed: Table<NewsRow>): Rows {
+  const [lacking, all] = [countMissing(committed, own), counted(committed.size, 'item')];
+  if (committed.size === 0) return [countItems(committed)];
+  if (lacking === 0) return [say(committed.size === 1 ? 'has the 1 item' : `has all ${all}`), say('up to date')];
+  const count = formatNumber(lacking);
+  return [`lacks ${count} of ${all}`, `lacks ${counted(lacking, 'item')}`, `lacks ${count}`].map((text) =>
+    say(text, 'wrong'),
+  );
+}
+
+/** Two primaries may have given the same number to different items. */
+const countMissing = (of: Table<NewsRow>, from: Table<NewsRow>) =>
+  changedRows(of, from).filter(({ old, now }) => now?.text !== old.text || now.author !== old.author).length;
+
+/** The latest items. Those with a flaw come first, and then those of the request's area. */
+function listItems({ tables }: DatabaseState, { headlines }: NewsView, sought: string | null): Rows {
+  const flaws = new Map(headlines.map(({ id, flaw }) => [id, flaw]));
+  const rank = ({ id, area }: NewsRow) => (flaws.get(id) != null ? 2 : Number(area === sought));
+  return scan(tables.news)
+    .sort((a, b) => rank(b) - rank(a) || b.id - a.id)
+    .slice(0, MAX_ITEMS)
+    .map(({ id, text, area }): Rows[number] => {
+      const flaw = flaws.get(id);
+      if (flaw != null) return { words: [[text, 'wrong']], aside: [[flaw, 'wrong']], isMarked: true, mayBeCut: true };
+      return { words: [[`${area}: `, area === sought ? 'sought' : 'quiet'], text], mayBeCut: true };
+    });
+}

@@ -1,0 +1,36 @@
+/** The damage and the repair of the cluster in plain words, and which side of a partition can write. */
+import type { Headlines, NetworkSide } from '../../../sim/protocol.ts';
+import { canCommit } from '../judge/stalls.ts';
+import type { JudgeState } from '../judge/state.ts';
+import type { NewsTypes, NewsWorld } from '../types.ts';
+
+export const headlines: Headlines<NewsTypes, JudgeState> = {
+  properties: {
+    'a primary is running': { restored: 'a database is the primary again' },
+    'an agent is running': { restored: 'an agent runs again' },
+    'every area is served': { restored: 'each area has a service again' },
+    'every service responds': { restored: 'the services and the database respond again' },
+    'routes up to date': { restored: 'all agents know the current routes' },
+    'no replica overloaded': { restored: 'the replicas have caught up with their queues' },
+    'no client keeps a dead agent': { restored: 'each client has a live agent again' },
+    'no client is cut off': { restored: 'all clients reach their servers again' },
+    'each publication stored once': { restored: 'the database has each item exactly once' },
+  },
+  describeSides,
+};
+
+function describeSides(sides: readonly NetworkSide[], world: NewsWorld): string {
+  const primaries = sides.flatMap(({ name: side, members }) =>
+    members.flatMap((address) => {
+      const { state } = world.process(address);
+      return state.role === 'database' && state.duty === 'primary' ? { side, commits: canCommit(address, world) } : [];
+    }),
+  );
+  const writers = primaries.filter(({ commits }) => commits);
+  if (primaries.length === 0) return 'no side has a primary database';
+  if (writers.length === 0) return 'no database can commit';
+  if (writers.length > 1) return 'two databases act as the primary, and both commit';
+  return primaries.length === 1
+    ? `only ${writers[0].side} has a database that can commit`
+    : `two databases act as the primary, but only that of ${writers[0].side} can commit`;
+}

@@ -1,0 +1,26 @@
+/** How a built-in system speaks in a headline: in plain sentences, without the names of its properties. */
+import type { Address, ProtocolTypes } from './protocol-types.ts';
+import type { Violation } from './violation.ts';
+import type { World } from './world.ts';
+
+/** All texts are clauses, without a capital letter or a full stop. */
+export interface Headlines<P extends ProtocolTypes = ProtocolTypes, J = unknown> {
+  /** For each property of `inOrder`. */
+  readonly properties: Readonly<Record<string, PropertyClauses<P, J>>>;
+  /** What the sides of a partition have become. Null if there is nothing to say. */
+  describeSides?(sides: readonly NetworkSide[], world: World<P>, judgeState: J): string | null;
+}
+
+export interface PropertyClauses<P extends ProtocolTypes, J> {
+  /** What is so once the property holds again. */
+  readonly restored: string;
+  /** What is wrong while it is false. Default: the message of its violation, which must then dump no state. */
+  describeDamage?(violation: Violation, world: World<P>, judgeState: J): string;
+}
+
+export interface NetworkSide {
+  /** Such as `side A`. */
+  readonly name: string;
+  /** Its processes that are up or paused. */
+  readonly members: readonly Address[];
+}
