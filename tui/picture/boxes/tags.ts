@@ -27,7 +27,7 @@ export function listForms({ names, noun }: NonNullable<ShownBox['tags']>, word: 
           TONE_STYLES[tone],
         ],
       );
-    if (named < names.length) spans.push([` +${names.length - named}`, MUTED]);
+    if (named < names.length) spans.push([` +${counted(names.length - named, noun)}`, MUTED]);
     if (word !== '') forms.push({ spans: [[` ${word}`, MUTED], ...spans], named });
     forms.push({ spans, named });
   }
