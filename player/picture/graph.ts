@@ -2,7 +2,7 @@
  * The form `graph`: the links decide where the nodes stand. It draws its arrows itself, because a
  * flood has hundreds, and their order is told by their direction.
  */
-import type { Address, Arrow, SceneSet } from '../../sim/index.ts';
+import type { Address, Arrow, SceneLink, SceneSet } from '../../sim/index.ts';
 import { drawCurves, splitForCurves } from './curves.ts';
 import type { Edge } from './force-layout.ts';
 import { fitShape, isOnCircle, type Position } from './graph-positions.ts';
@@ -169,15 +169,15 @@ export function drawGraphLines(scene: ShownScene, layout: SceneLayout): void {
 type LatestArrows = ReadonlyMap<string, Arrow>;
 
 function drawLinks({ links = [], steps = [] }: ShownScene, latest: LatestArrows, layout: SceneLayout): void {
-  const all = [
-    ...links.map((link) => (link.isNew ? { ...link, kind: 'arrived' as const } : link)),
+  const all: readonly (Pick<SceneLink, 'from' | 'to'> & Pick<Stroke, 'kind' | 'tone'>)[] = [
+    ...links.map((link) => (link.isNew ? { from: link.from, to: link.to, kind: 'arrived' as const } : link)),
     ...steps.flatMap(({ from, to, fate }) => (fate === 'sent' ? { from, to, kind: fate } : [])),
   ];
   const hasArrow = (from: Address, to: Address) => latest.get(`${from} ${to}`)?.fate === 'arrived';
-  for (const { from, to, kind } of all) {
+  for (const { from, to, kind, tone } of all) {
     if (kind === 'normal' && (hasArrow(from, to) || hasArrow(to, from))) continue;
     const curve = kind === 'normal' ? layout.route(from, to) : layout.routeBetweenEdges(from, to);
-    if (curve !== null) layout.strokes.push({ curve, kind, ends: [from, to] });
+    if (curve !== null) layout.strokes.push({ curve, kind, ...(tone && { tone }), ends: [from, to] });
   }
 }
 

@@ -5,8 +5,18 @@ import type { Curve, PlacedNode, Point, SceneLayout } from './scene-layout.ts';
 const [MIN_LOOP_RADIUS, MAX_LOOP_RADIUS] = [1.5, 3.5];
 const ARCS_IN_LOOP = 4;
 
+/** A `known` link is faint only beside strong ones: alone, such as a finger, it is what the picture is about. */
+export function completeLinks(links: readonly SceneLink[]): readonly SceneLink[] {
+  if (!links.some(({ kind, tone }) => kind === 'normal' && tone !== 'faded')) return links;
+  return links.map((link) =>
+    link.tone !== undefined || link.kind === 'wrong'
+      ? link
+      : { ...link, tone: link.kind === 'normal' ? 'plain' : 'faded' },
+  );
+}
+
 /** @param isCrowd there are so many nodes that their normal links would hide what is important. */
-export function drawLink({ from, to, kind }: SceneLink, layout: SceneLayout, isCrowd: boolean): void {
+export function drawLink({ from, to, kind, tone }: SceneLink, layout: SceneLayout, isCrowd: boolean): void {
   const [a, b] = [layout.findNode(from), layout.findNode(to)];
   if (a === undefined || b === undefined) return;
   const isDense = layout.viewport.isTerminal && Math.min(a.space, b.space) < 2;
@@ -16,7 +26,7 @@ export function drawLink({ from, to, kind }: SceneLink, layout: SceneLayout, isC
   const line = kind === 'normal' ? layout.route(from, to) : layout.routeBetweenEdges(from, to);
   const curves = line === null ? loop(a, layout.outerRadius(a)) : [line];
   for (const curve of curves)
-    layout.strokes.push({ curve, kind, ends: [from, to], isContinued: curve !== curves.at(-1) });
+    layout.strokes.push({ curve, kind, ...(tone && { tone }), ends: [from, to], isContinued: curve !== curves.at(-1) });
 }
 
 /** The arcs of a circle from the edge of the node back to it, on the side away from its label. */

@@ -130,7 +130,9 @@ function countStages(courses: readonly Course[], us: number): Record<Stage, numb
 function listLinks(peers: readonly ProcessView<GossipTypes>[]): readonly SceneLink[] {
   const isListed = (from: Address, to: Address) => to < from && peers[to].boot.neighbours?.includes(from) === true;
   return peers.flatMap(({ address: from, boot }) =>
-    (boot.neighbours ?? []).flatMap((to): SceneLink[] => (isListed(from, to) ? [] : [{ from, to, kind: 'normal' }])),
+    (boot.neighbours ?? []).flatMap((to): SceneLink[] =>
+      isListed(from, to) ? [] : [{ from, to, kind: 'normal', tone: 'faded' }],
+    ),
   );
 }
 

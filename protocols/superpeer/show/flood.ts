@@ -93,7 +93,9 @@ export function drawAsGraph(
     marks: [...marks.filter(isSuperpeer), ...marks.filter((node) => !isSuperpeer(node))],
     links: [
       ...superpeers.flatMap(({ address: from, others }) =>
-        others.flatMap(({ superpeer: to }): SceneLink[] => (from < to ? [{ from, to, kind: 'normal' }] : [])),
+        others.flatMap(({ superpeer: to }): SceneLink[] =>
+          from < to ? [{ from, to, kind: 'normal', tone: 'faded' }] : [],
+        ),
       ),
       ...(mesh.links ?? []).filter(({ kind, to }) => kind !== 'normal' || homes.has(to)),
     ],

@@ -3,6 +3,9 @@ import { expect, test } from 'vitest';
 import { arrangeScene } from '../../../player/picture/arrange.ts';
 import { along, distance } from '../../../player/picture/scene-layout.ts';
 import type { SceneLink } from '../../../sim/index.ts';
+import { arrangePicture } from '../../../tui/picture/picture.ts';
+import { loadText, SYSTEMS } from '../../support/load-text.ts';
+import { openScenario } from '../../support/ui/open-scenario.ts';
 import { markWith, sceneWith } from '../fixtures.ts';
 
 function ringWithLoop(at: number, kind: SceneLink['kind'], isTerminal = false) {
@@ -29,4 +32,35 @@ test('a link from a node to itself is one unbroken loop inside the ring, with on
 
 test('a node that knows itself gets no loop', () => {
   expect(ringWithLoop(0.3, 'known').strokes).toEqual([]);
+});
+
+function openLinks(form: string, links: readonly Partial<SceneLink>[]) {
+  const marks = [0, 1, 2, 3].map((process) => ({ process, at: process / 4 }));
+  const scene = () => ({ form, marks, links: links.map((link, from) => ({ from, to: from + 1, ...link })) });
+  const systems = new Map([['greeters', { ...SYSTEMS.get('greeters'), scene }]]);
+  const { view, dashboard, picture } = openScenario(
+    loadText('{ system: greeters, nodes: 4, duration: 1s }', { systems }),
+  );
+  const { strokes } = arrangePicture(view(), dashboard.getSnapshot().ui, { columns: 80, rows: 24 });
+  return { tones: strokes.filter(({ ends }) => ends).map(({ tone }) => tone), text: picture().plain() };
+}
+
+test.each(['graph', 'circle'])(
+  'in a %s, a normal link is strong, a known one faint, and the legend tells them apart',
+  (form) => {
+    const { tones, text } = openLinks(form, [
+      { kind: 'normal', word: 'eager' },
+      { kind: 'known', word: 'lazy' },
+      { kind: 'normal', tone: 'right' },
+    ]);
+    expect(tones).toEqual(['plain', 'faded', 'right']);
+    expect(text).toContain('━ eager  ┈ lazy');
+  },
+);
+
+test('a known link is not faint if no strong one is there', () => {
+  expect(openLinks('graph', [{ kind: 'normal', tone: 'faded' }, { kind: 'known' }]).tones).toEqual([
+    'faded',
+    undefined,
+  ]);
 });

@@ -57,7 +57,7 @@ export function Picture(props: PictureProps) {
         className={`stroke ${kind}${tone === undefined ? '' : ` is-${tone}`}`}
         style={band === undefined ? undefined : { strokeWidth: band * unit }}
         d={path}
-        markerEnd={isEnd ? HEADS[kind] : undefined}
+        markerEnd={isEnd && tone !== 'faded' ? HEADS[kind] : undefined}
       />
     );
   });
