@@ -7,7 +7,7 @@ fuzz('after crashes and joins, the ring converges and lookups are correct', chor
   loss: '1%',
   faults: ['crash', 'join'],
   operations: { lookup: '1/s' },
-  eventually: ['ideal ring', 'correct results'],
+  eventually: ['ideal ring', 'correct results', 'progress'],
   within: '2m',
   runs: 10,
 });

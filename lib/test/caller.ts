@@ -5,9 +5,12 @@ export type ErrorFactory = (message: string) => Error;
 export function errorAtCallSite(entry: (...args: never[]) => unknown): ErrorFactory {
   const error = new Error();
   Error.captureStackTrace(error, entry);
+  let frames: string | undefined;
   return (message) => {
+    // V8 formats a stack when it is first read, with the message of that time.
+    frames ??= (error.stack ?? '').replace(/^.*/, '');
     error.message = message;
-    error.stack = (error.stack ?? '').replace(/^Error/, () => `Error: ${message}`);
+    error.stack = `Error: ${message}${frames}`;
     return error;
   };
 }

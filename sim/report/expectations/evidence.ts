@@ -10,6 +10,7 @@ import { findEmptyCheck } from './empty-checks.ts';
 import { listEntryOutcomes } from './impossible-entries.ts';
 import { formatLack, type Lack, lacksOperations } from './lack.ts';
 import { isUsersProperty, listMissingFields, type MissingField } from './missing-fields.ts';
+import { findRefusedNetwork } from './refused-network.ts';
 import type { Assessment } from './result.ts';
 
 /** Requirements that hold if nothing happens. The others need an event. */
@@ -45,7 +46,7 @@ export function findLack(
   if (kind !== 'bounds' && !FORBIDS.includes(kind)) return null;
   const [impossible] = listEntryOutcomes(simulation, operations).flatMap(({ lack }) => lack ?? []);
   if (impossible !== undefined) return impossible;
-  if (kind === 'bounds') return findLackOfJudge(expectation, simulation.plan);
+  if (kind === 'bounds') return findRefusedNetwork(simulation) ?? findLackOfJudge(expectation, simulation.plan);
   const lack = findLackInProperty(expectation.subject.name, simulation, operations);
   return lack?.cause === 'no operation' && isImplicit(expectation, simulation.plan) ? null : lack;
 }
@@ -63,6 +64,8 @@ export function findLackInProperty(
 ): Lack | null {
   const { plan, watches, breakdown } = simulation;
   if (breakdown !== null) return null;
+  const refused = findRefusedNetwork(simulation);
+  if (refused !== null) return refused;
   const { aboutAnswers } = plan.system.properties[name] ?? {};
   if (aboutAnswers) {
     const kinds = aboutAnswers === true ? Object.keys(plan.system.operations) : aboutAnswers;

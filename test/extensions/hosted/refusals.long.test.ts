@@ -33,3 +33,29 @@ test('a recording keeps the name of the API', async () => {
   const { outputs } = readRecording(readFileSync(join(folder, 'echo.recording')), 'echo.recording');
   expect([...outputs.steps.values()].flatMap(({ refused = [] }) => refused)).toEqual(['zlib.gzip']);
 });
+
+const SYSTEM = `import { hosted } from 'peerscope/hosted';
+  import { defineSystem } from 'peerscope/protocol';
+  const define = (name) => defineSystem({ name, roles: { peer: hosted(new URL(name + '.mjs', import.meta.url)) }, properties: { safe: () => null } });
+  export const [fetcher, reporter, prober] = ['fetcher', 'reporter', 'prober'].map(define);`;
+const FETCH = "try { await fetch('http://peer-0/vote') } catch {}";
+const every = (code: string) =>
+  `export default (host) => { host.onMessage(() => {}); setInterval(async () => { ${code} }, 1000) }`;
+writeFiles(folder, {
+  'system.mjs': SYSTEM,
+  'fetcher.mjs': every(FETCH),
+  'reporter.mjs': every(`${FETCH} for (const peer of host.peers) host.send(peer, { kind: 'vote' })`),
+  'prober.mjs': `import fs from 'node:fs';\n${every("try { fs.readFileSync('.env') } catch {}")}`,
+  'safe.yaml': 'system: fetcher\nnodes: 2\nduration: 3s\nexpect: { safe: always }\n',
+});
+
+test.each([
+  ['fetcher', 'run', 1],
+  ['fetcher', 'hunt --seeds 1 --workers 1', 1],
+  ['reporter', 'run', 0],
+  ['prober', 'run', 0],
+])('only code whose network calls were all refused is undecided: %s, %s', async (system, command, code) => {
+  const result = await peerscope(`${command} safe.yaml --systems system.mjs --set system=${system}`);
+  expect(result.code, result.err).toBe(code);
+  expect(result.out.includes('no message was sent')).toBe(code === 1);
+});
