@@ -21,8 +21,19 @@ export interface Change {
   readonly path: string;
   /** Gets the arguments of the original, and then the original. */
   readonly run: (...args: unknown[]) => unknown;
+  /** The same for an explanation, which then asks for the calls of the user's functions. */
+  readonly trace: (args: readonly unknown[]) => { readonly result: unknown; listCalls(): readonly UserCall[] };
   /** The user's stack at the call of `modify`. */
   readonly frames: readonly string[];
+}
+
+/** A call of a rule, or of a function that the user has marked with `traced`. Its values are texts. */
+export interface UserCall {
+  readonly name: string;
+  readonly args: readonly string[];
+  readonly result: string;
+  /** A line of the function, if one was found. Null for the change itself. */
+  readonly frames: readonly string[] | null;
 }
 
 /** The parts of a plan that say whose code runs. */

@@ -1,7 +1,11 @@
 /** The built-in Chord, with two of its decisions left to `rules.ts`. You need not change this file. */
-import { type ChangesOf, modify } from 'peerscope';
+import { type ChangesOf, modify, traced } from 'peerscope';
 import { chord } from 'peerscope/systems';
-import { acceptsPredecessor, successorOwns } from './rules.ts';
+import * as yours from './rules.ts';
+
+// A failure names the call of a traced function, with its arguments and its result.
+const successorOwns = traced(yours.successorOwns);
+const acceptsPredecessor = traced(yours.acceptsPredecessor);
 
 type Rules = Required<NonNullable<ChangesOf<typeof chord>['rules']>>;
 

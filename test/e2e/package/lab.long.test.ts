@@ -64,4 +64,6 @@ test('the page lists three mistakes', () => {
 test.each(mistakes)('the tests catch %s', (_, right, wrong, message) => {
   expect(solution).toContain(right);
   expect(testRules(solution.replace(right, wrong), true)).toContain(message);
+  expect(reader.printed).toMatch(/^Bug: (successorOwns|acceptsPredecessor)\([\d, ]+\) returned (true|false)/m);
+  expect(reader.printed).not.toContain('system.ts:');
 });

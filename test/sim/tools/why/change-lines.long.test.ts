@@ -31,13 +31,13 @@ test.each([
 ])('the bug of %s is the line in its %s', async (name, rule, scenario, ...settings) => {
   const text = await explain({ deaf, greedy, keyless, lazy, selfish }[name], scenario, ...settings);
   const line = lines.findIndex((each) => each.endsWith(`// ${name}`)) + 1;
-  expect(text).toContain(`Bug: The modification of ${rule} at changed.ts:`);
+  expect(text).toMatch(new RegExp(`Bug: (The modification of ${rule}|${rule}\\(.*) at changed.ts:`));
   expect(text).toContain(`code: ${rule} at changed.ts:${line}\n`);
 });
 
 test('a changed rule is not explained as a stale successor', async () => {
   const text = await explain(greedy, 'chord-ring', 'expect=[{ lookups wrong: 0 }]');
-  expect(text).toMatch(/Bug: The modification.*Result: key \d+ belongs to/s);
+  expect(text).toMatch(/Bug: knownOwner\(.*Result: key \d+ belongs to/s);
   expect(text).not.toMatch(/because its successor|did not know/);
 });
 
