@@ -3,30 +3,40 @@
  * system's handler, so this replays the step and watches the arguments of the change itself.
  */
 import { watchReads } from '../../base/watch-reads.ts';
-import type { ModifiedConfig } from '../../contract/modification.ts';
+import type { ModifiedConfig, UserCall } from '../../contract/modification.ts';
 import { userFrames } from '../../contract/stack-frames.ts';
 import type { RunStep } from '../../steps/recorder.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 
-/** By the name of each change: the stack at its last use of an argument, or else that of `modify`. */
-export function locateChanges(step: RunStep, runner: CounterfactualRunner): ReadonlyMap<string, readonly string[]> {
-  const found = new Map<string, readonly string[]>();
-  if (step.injection !== undefined || step.event.kind === 'start') return found;
+export interface ChangesInStep {
+  /** By the name of each change: the stack at its last use of an argument, or else that of `modify`. */
+  readonly lines: ReadonlyMap<string, readonly string[]>;
+  /** The calls of rules, or else of the traced functions that they call. */
+  readonly calls: readonly (UserCall & { readonly change: string; readonly frames: readonly string[] })[];
+}
+
+export function traceChanges(step: RunStep, runner: CounterfactualRunner): ChangesInStep {
+  const lines = new Map<string, readonly string[]>();
+  if (step.injection !== undefined || step.event.kind === 'start') return { lines, calls: [] };
+  const describers: (() => ChangesInStep['calls'])[] = [];
   let running: object | null = null;
   const callChange: ModifiedConfig['callChange'] = (change, args) => {
     const onUse = () => {
       const frames = running === change ? userFrames(new Error()) : [];
-      if (frames.length > 0) found.set(change.name, frames);
+      if (frames.length > 0) lines.set(change.name, frames);
     };
     const caller = running;
     running = change;
-    found.set(change.name, change.frames);
-    const result = change.run(...args.map((each) => watchUses(each, onUse)));
+    lines.set(change.name, change.frames);
+    const { result, listCalls } = change.trace(args.map((each) => watchUses(each, onUse)));
     running = caller;
+    const frames = lines.get(change.name) ?? [];
+    // Only after the step, because describing an argument would count as its use.
+    describers.push(() => listCalls().map((call) => ({ ...call, change: change.name, frames: call.frames ?? frames })));
     return result;
   };
   runner.replayStep({ ...(runner.plan.config as object), callChange }, step);
-  return found;
+  return { lines, calls: describers.flatMap((describe) => describe()) };
 }
 
 function watchUses(value: unknown, onUse: () => void): unknown {
