@@ -4,7 +4,7 @@ import type { Simulation } from '../../sim/simulation/simulation.ts';
 
 export const MIN_RUNS_WITH_FAULT = 3;
 
-/** The random faults and the kinds of churn that never happened in a run, by their names for people. */
+/** The random faults, the kinds of victims and the kinds of churn that never happened in a run, by their names for people. */
 export function listAbsentFaults({ plan, faults, churn }: Simulation): readonly string[] {
   const ofRates = plan.faultRates.flatMap(({ everyUs, perSecond, label }, index) => {
     const isRandom = everyUs === undefined && perSecond > 0;
@@ -19,7 +19,12 @@ export function listAbsentFaults({ plan, faults, churn }: Simulation): readonly 
       ...(sessions !== null && leaves + crashes === 0 ? ['The end of a session'] : []),
     ];
   });
-  return [...new Set([...ofRates, ...ofChurn])];
+  const ofVictims = faults.flatMap(({ label, drawnRoles = {} }) =>
+    Object.entries(drawnRoles).flatMap(([role, isDrawn]) =>
+      isDrawn ? [] : `The fault "${label}" at the role ${role}`,
+    ),
+  );
+  return [...new Set([...ofRates, ...ofChurn, ...ofVictims])];
 }
 
 interface StoredRun {

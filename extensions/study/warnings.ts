@@ -96,7 +96,7 @@ function describeRareFaults(cells: readonly CellResult[]): readonly string[] {
   if (affected.length === 0) return [];
   const [fault] = listRareFaults(affected[0].runs);
   return [
-    `${fault} happened in fewer than ${MIN_RUNS_WITH_FAULT} runs${nameCells(affected)}, so shares have wide intervals, and other numbers have none. Raise its rate, the duration or "repeat".`,
+    `${fault} happened in fewer than ${MIN_RUNS_WITH_FAULT} runs${nameCells(affected)}, so shares have wide intervals, and other numbers have none. Raise its rate, the duration or "repeat", or name its victims.`,
   ];
 }
 

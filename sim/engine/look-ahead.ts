@@ -10,6 +10,16 @@ export interface AwaitedOperation {
   readonly untilUs: number;
 }
 
+/** Something else to wait for, such as the end of some updates. */
+export interface AwaitedCondition {
+  readonly untilUs: number;
+  /** The time between two checks. */
+  readonly everyUs: number;
+  holds(): boolean;
+}
+
+export type Wait = AwaitedOperation | AwaitedCondition;
+
 /** Runs `work` without listeners and recordings, and then undoes all that it has done. */
 export function withoutTrace<P extends ProtocolTypes, Result>(engine: Engine<P>, work: () => Result): Result {
   const { plan, draws, outputs, keepsCheckpointBeforeEnd, history, machines } = engine;
@@ -28,12 +38,12 @@ export function withoutTrace<P extends ProtocolTypes, Result>(engine: Engine<P>,
 }
 
 /**
- * Gives a finished run a longer cool-down, which ends with the wait for the last of the operations.
+ * Gives a finished run a longer cool-down, which ends with the last of the waits.
  * The run is finished again, unless it has broken down or has needed more than `maxEvents`.
  */
 export function coolDownFor<P extends ProtocolTypes>(
   engine: Engine<P>,
-  awaited: readonly AwaitedOperation[],
+  awaited: readonly Wait[],
   maxEvents: number,
 ): void {
   const { plan, history } = engine;
@@ -41,10 +51,11 @@ export function coolDownFor<P extends ProtocolTypes>(
   const lastEvent = engine.events + maxEvents;
   engine.plan = endAt(awaited.reduce((us, { untilUs }) => Math.max(us, untilUs + 1), engine.nowUs));
   engine.finished = false;
-  for (const { id, untilUs } of awaited) {
-    while (history.issuerOfPending(id) >= 0 && engine.nowUs < untilUs) {
+  for (const wait of awaited) {
+    while (engine.nowUs < wait.untilUs && ('id' in wait ? history.issuerOfPending(wait.id) >= 0 : !wait.holds())) {
       if (engine.contractViolation !== null || engine.events >= lastEvent) return;
-      engine.advance(untilUs, 1);
+      if ('id' in wait) engine.advance(wait.untilUs, 1);
+      else engine.advance(Math.min(wait.untilUs, engine.nowUs + wait.everyUs), lastEvent - engine.events);
     }
   }
   engine.plan = endAt(engine.nowUs);

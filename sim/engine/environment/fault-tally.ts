@@ -25,6 +25,8 @@ export interface FaultTally {
   spared?: readonly [from: Address, to: Address];
   /** The processes that the last injection hit, if it drew them or named only their hosts. */
   targets?: readonly Address[];
+  /** The roles among which its `any` has drawn, and whether it has ever drawn them. Missing in a system with one role. */
+  drawnRoles?: Readonly<Record<string, boolean>>;
   /** The message that `lose` has dropped. */
   lost?: { readonly from: Address; readonly to: Address; readonly message: Kinded };
 }

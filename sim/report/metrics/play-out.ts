@@ -8,7 +8,7 @@ import { formatDuration, SECOND } from '../../base/time.ts';
 import { explainUnavailable, listHostedCode } from '../../contract/hosting.ts';
 import { DEFAULT_OVERDUE_US } from '../../contract/progress.ts';
 import type { OperationRecord } from '../../contract/world.ts';
-import type { AwaitedOperation } from '../../engine/look-ahead.ts';
+import type { AwaitedOperation, Wait } from '../../engine/look-ahead.ts';
 import { overdueAfterUs } from '../../scenario/deadlines.ts';
 import { isInWindow, measuredTime } from '../../scenario/measured.ts';
 import type { Plan, TimeWindow } from '../../scenario/plan.ts';
@@ -64,11 +64,7 @@ export function describeAwaited(awaited: readonly Awaited[], { system }: Plan): 
 }
 
 /** @param simulation a finished run. @param read is called while the run is at its later end. */
-export function playOut<Value>(
-  simulation: Simulation,
-  awaited: readonly Awaited[],
-  read: () => Value,
-): PlayedOut<Value> {
+export function playOut<Value>(simulation: Simulation, awaited: readonly Wait[], read: () => Value): PlayedOut<Value> {
   const { plan, events, nowUs: endUs } = simulation;
   const impossible = explainUnplayable(plan);
   if (impossible !== null)
@@ -82,7 +78,8 @@ export function playOut<Value>(
       return { coolDownUs, obstacle: `${violation}. ${describeCoolDown(coolDownUs)}` };
     }
     if (finished) return { coolDownUs, value: read() };
-    const obstacle = `they still run at ${formatDuration(nowUs)}. Set a longer \`cool-down\`, or a shorter \`overdue\``;
+    const advice = awaited.some((wait) => 'id' in wait) ? ', or a shorter `overdue`' : '';
+    const obstacle = `they still run at ${formatDuration(nowUs)}. Set a longer \`cool-down\`${advice}`;
     return { coolDownUs: null, obstacle };
   });
 }

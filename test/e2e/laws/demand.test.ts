@@ -10,7 +10,7 @@ const SCHEDULED = 160;
 
 function expectCounted(scenario: LawScenario, scheduled: number): void {
   const { report, simulation } = play(scenario);
-  const [row, ...others] = report.requests;
+  const [row, ...others] = report.requests.filter(({ part }) => part === undefined);
   expect(others).toEqual([]);
   expect(row.total + row.unfinished).toBe(scheduled);
   const [head, ...lines] = requestRows(simulation);

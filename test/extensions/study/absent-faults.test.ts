@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { listRareFaults } from '../../../extensions/study/absent-faults.ts';
 import { listWarnings } from '../../../extensions/study/warnings.ts';
 import { chord } from '../../../protocols/chord/index.ts';
+import { supernode } from '../../../protocols/supernode/index.ts';
 import { runStudy } from '../support/study.ts';
 
 test.each([
@@ -31,6 +32,20 @@ test.each([
   expect(share.low).toBeCloseTo(0.51, 2);
   expect(count).toMatchObject({ low: null, high: null });
   expect(warnings).toContain('happened in fewer than 3 runs');
+});
+
+test.each([
+  ['crash: any', true],
+  ['crashHost: any', true],
+  ['isolate: any', true],
+  ['crash: any 1 of node', false],
+  ['crash: any 1 of supernode', false],
+  ['crash: any 90%', false],
+])('among 2 supernodes and 20 nodes, `%s` has a rare victim: %s', (fault, isRare) => {
+  const scenario = `system: supernode\nnodes: 20\nduration: 2s\nfaults: { at: 1s, ${fault} }`;
+  const results = runStudy(supernode, scenario, { repeat: 4, measure: ['messages sent'] });
+  expect(results.cells()[0].estimates[0].low === null).toBe(isRare);
+  expect(listWarnings(results).join().includes('at the role supernode happened in fewer than 3 runs')).toBe(isRare);
 });
 
 test.each(['', 'faults: { rate: 1/s, pause: { nodes: any 1, for: 1ms } }'])(

@@ -95,7 +95,8 @@ test.runIf(isLong).each([
     ],
     endOnFailure: true,
   });
-  expect(seen.size).toBe(3);
+  // Updates are played out to their end here, but some operations become overdue.
+  expect([...seen].sort()).toEqual(['failed', 'passed', ...(metrics === OF_UPDATES ? [] : ['undecided'])]);
 });
 
 test.each([
@@ -107,11 +108,12 @@ test.each([
   expect(evaluate({})).toMatchObject({ result: 'failed', counts: evaluate({ 'cool-down': '15s' }).counts });
 });
 
-test('a whole run whose updates still spread is decided, with a warning', () => {
-  const [scenario, bound] = [{ ...GOSSIP, duration: '8s' }, { residue: { 'at most': '90%' } }];
-  const short = report({ ...scenario, expect: bound });
-  expect([short.result, short.warnings.join()]).toEqual(['passed', expect.stringContaining('cool-down')]);
-  expect(report({ ...scenario, expect: bound, 'cool-down': '30s' }).warnings.join()).not.toContain('cool-down');
+test('updates that still spread get a warning only if the report prints their metric, which is not played out', () => {
+  const scenario = { ...GOSSIP, duration: '8s', expect: { residue: { 'at most': '100%' } } };
+  expect(report(scenario)).toMatchObject({ result: 'passed', warnings: [] });
+  const printed = { ...scenario, measure: { metrics: ['residue'] } };
+  expect(report(printed).warnings.join()).toContain('cool-down');
+  expect(report({ ...printed, 'cool-down': '30s' }).warnings).toEqual([]);
 });
 
 test('a time that the spreading updates will still raise does not meet an upper bound', () => {
@@ -120,7 +122,7 @@ test('a time that the spreading updates will still raise does not meet an upper 
   const listResults = (time: string) =>
     report({ ...scenario, expect: bounds, 'cool-down': time }).expectations.map(({ result }) => result);
   expect(listResults('1m')).toEqual(['failed', 'passed']);
-  expect(listResults('0s')).toEqual(['undecided', 'passed']);
+  expect(listResults('0s')).toEqual(['failed', 'passed']);
 });
 
 test.each([RING, GOSSIP])('a series of $system marks each point that a longer run changes', (scenario) => {
