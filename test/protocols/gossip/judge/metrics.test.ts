@@ -53,7 +53,13 @@ describe('the numbers', () => {
     fixture.patch(0, { bytesSent: 700, receipts: 10 });
     const before = { judged, gauges: { 'bytes sent': 200 }, sentByKind: {}, processUpUs: 0 };
     const sentByKind = { metadata: 10, entries: 2, digest: 5, read: 3, copy: 3 };
-    const run = runOf(fixture, { measuredFromUs: 10 * SECOND, before, sentByKind, processUpUs: 50 * SECOND });
+    const run = runOf(fixture, {
+      measuredFromUs: 10 * SECOND,
+      before,
+      sentByKind,
+      causedMessages: 12,
+      processUpUs: 50 * SECOND,
+    });
     const never = (percent: number) => ({
       [`reached ${percent}%`]: 0,
       [`time to ${percent}%`]: Infinity,
