@@ -61,6 +61,13 @@ describe('a ring', () => {
     expect(owners.map((each) => texts.name(each))).toEqual(expected);
   });
 
+  test('of many peers calls each of those its owner, and the key nothing else', () => {
+    const text = "system: chord\nnodes: 16\nduration: 2m\nfaults: [{ at: 1s, partition: ['0-6', rest] }]";
+    const picture = open(text, '90s').picture().plain();
+    expect(picture.match(/owns \d+|owner/g)).toHaveLength(2);
+    expect(picture).not.toContain('asks');
+  });
+
   test('keeps its finger tables on a small screen', () => {
     expect(open(ring(), '60s').screen()).toMatch(/Side A.*▒ Side B.*Finger tables/);
   });

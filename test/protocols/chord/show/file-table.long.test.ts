@@ -76,11 +76,16 @@ test('in each frame of a run with uploads and faults, the table and the ring agr
     for (const timeUs of [...Array.from({ length: 160 }, (_, index) => index * 250_000), 20e6, 3e6, 30e6]) {
       session.act({ kind: 'goTo', timeUs });
       clock.passUntil(() => !session.player.isSeeking);
-      const { files, marks } = view().scene;
+      const { files, marks, split } = view().scene;
       for (const { name, key, copies, isUploaded, isHeld, version } of readFiles(session.player.simulation, replicas)) {
         const row = files.rows.find((each) => each.name === name);
         if (row === undefined && !isUploaded) continue;
-        expect(byProcess(row.copies)).toEqual(byProcess(copies));
+        // Under a partition, the table has only the copies that exist, each with its side.
+        const findSide = (process) => split?.regions.find(({ members }) => members.includes(process))?.name;
+        const listed = copies.filter(({ state }) => split === undefined || state !== 'missing');
+        expect(byProcess(row.copies)).toEqual(
+          byProcess(listed).map((copy) => ({ ...copy, side: findSide(copy.process) })),
+        );
         // A peer that restarts publishes its files again, so one may be stored without a client's upload.
         if (isUploaded) expect(row).toMatchObject({ key, version, state: isHeld ? 'stored' : 'lost' });
         for (const word of [row.state, ...copies.flatMap(({ role, state, status }) => [role, state, status])])
