@@ -64,6 +64,11 @@ test.each([
         const isAccurate = system.properties['indexes accurate'].check(world, judged) === null;
         expect({ isAccurate, stale: system.gauges(world, judged)[gauge] }).toEqual(scan(simulation));
         seen.add(isAccurate);
+        // The engine remembers results only for its own world.
+        for (const name of ['indexes accurate', ...system.properties['indexes accurate'].premises]) {
+          const { check } = system.properties[name];
+          expect(check(world, judged)).toEqual(check(Object.create(world), judged));
+        }
       });
     });
     await fc.assert(agrees, { numRuns: isLong ? 5 : 2 });

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { EMPTY_INDEX, type Item, itemsOf, setItems } from '../../../protocols/common/holder-index.ts';
 import { addIncident, countSearchResult, formatNames, NO_INCIDENTS } from '../../../protocols/common/incidents.ts';
-import { checkIndexes } from '../../../protocols/common/index-accuracy.ts';
+import { createIndexCheck } from '../../../protocols/common/index-accuracy.ts';
 import {
   EMPTY_REGISTRY,
   findRegistries,
@@ -137,7 +137,7 @@ const items = (keys: string): readonly Item[] => [...keys].map((key) => ({ key }
 
 describe('a registry', () => {
   const registered = (state: Registry<Item>, holder: number, keys: string, version: number | null = null) =>
-    register(state, holder, { name: ALL[holder].name, version }, items(keys), 7);
+    register(state, holder, { name: ALL[holder]?.name, version }, items(keys), 7);
 
   test('numbers its registrations, and forgets the strikes of a holder that registers', () => {
     const first = registered(EMPTY_REGISTRY, 1, 'a', 5);
@@ -176,20 +176,21 @@ describe('a registry', () => {
     [1, 'ab', [0], 'ba', null],
     [2, 'ab', [], 'ab', null],
     [3, 'ab', [0], 'ab', 'hub has eva, which is dead <0,3>'],
+    [9, 'ab', [], 'ab', `hub has ${byAddress(9)}, which is dead <0,9>`],
     [2, 'ab', [0], 'ab', 'hub does not have ana, which is registered with it <0,1>'],
     [1, 'ab', [], 'ab', 'hub has ana, which is not registered with it <0,1>'],
     [1, 'a', [0], 'ab', 'hub has a wrong list of the resources of ana <0,1>'],
     [1, 'ac', [0], 'ab', 'hub has a wrong list of the resources of ana <0,1>'],
   ])('that has holder %d with %s is checked against ana at %j with %s', (holder, keys, homes, has, text) => {
-    const found = checkIndexes(
-      [[0, registered(EMPTY_REGISTRY, holder, keys)]],
-      {
-        holders: [[1, has]],
-        listHomes: () => homes,
-        takeInventory: (own) => ({ resources: [...own], listItems: () => items(own) }),
-      },
-      world,
-    );
+    const hub = registered(EMPTY_REGISTRY, holder, keys);
+    const found = createIndexCheck({
+      listRegistries: () => [[0, hub]],
+      asRegistry: (state) => (state === ALL[0].state ? hub : null),
+      asHolder: (state) => (state === ALL[1].state ? has : null),
+      listHomes: () => homes,
+      takeInventory: (own) => ({ resources: [...own], listItems: () => items(own) }),
+      holderChanged: () => true,
+    })(world);
     expect(found && `${found.message} <${found.processes}>`).toBe(text);
   });
 });

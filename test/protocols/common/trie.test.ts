@@ -11,7 +11,6 @@ import {
   has,
   hashOf,
   type Key,
-  listUnsorted,
   remove,
   set,
   sizeOf,
@@ -66,7 +65,7 @@ describe('a trie', () => {
   test('lists its numeric keys after each update, while it grows to several levels and shrinks again', () => {
     const all = Array.from({ length: 700 }, (_, i) => i);
     const list = (trie: Trie<true>) =>
-      listUnsorted(trie)
+      addressesIn(trie)
         .toSorted((a, b) => a - b)
         .join();
     let trie: Trie<true> = null;
