@@ -40,6 +40,8 @@ export class Reader<P extends ProtocolTypes> {
   readonly window: ResultWindow;
   /** What it has read since this was last cleared. */
   reads: WorldReads = 0;
+  /** Whether it has used a local check, whose results the engine keeps by itself. */
+  hasLocalChecks = false;
   private list: OperationRecord<P>[] = [];
   /** The length of the list when it was last handed out. */
   private length = 0;
