@@ -1,5 +1,4 @@
 /** Replicas differ while a write spreads, so writes under `operations` keep even a correct system from converging. */
-import { formatDuration } from '../../sim/base/time.ts';
 import { deadlineWindow } from '../../sim/scenario/deadlines.ts';
 import type { Plan } from '../../sim/scenario/plan.ts';
 import { replaceExpectations } from '../../sim/scenario/replace-expectations.ts';
@@ -32,8 +31,8 @@ export function blameEndlessWrites(whole: Plan, failure: Failure): string | null
     const others = names.filter((each) => each !== name);
     if (others.length > 0 && holdsWithout(others)) names = others;
   }
-  const without = `without ${names.join(' and ')}${endUs > 0 ? ` after ${formatDuration(endUs)}` : ''}`;
-  return `"${failure.property}" held ${without}. List an operation that changes data under "writes", so that it ends before the deadline.`;
+  const change = endUs > 0 ? `when ${names.join(' and ')} ended early` : `without ${names.join(' and ')}`;
+  return `"${failure.property}" held ${change}. List an operation that changes data under "writes", so that it ends before the deadline.`;
 }
 
 function play(plan: Plan): Simulation {

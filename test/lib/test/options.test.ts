@@ -37,3 +37,9 @@ test.each([
 ])('fuzz refuses %j by its name', async (options) => {
   expect(await listSeeds(options)).toMatch(new RegExp(`^fuzz: ${Object.keys(options)[0]}: .*expected`));
 });
+
+test('an unknown property gets the names of the properties, and none of a metric', async () => {
+  const message = await listSeeds({ eventually: ['progres'] });
+  expect(message).toMatch(/unknown property "progres", expected one of: .*correct results\n.*did you mean "progress"/);
+  expect(message).not.toContain('messages');
+});
