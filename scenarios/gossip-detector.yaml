@@ -8,7 +8,7 @@ system: gossip
 seed: 1
 nodes: 16
 duration: 15m
-config: { t1: 10s, t2: 500ms, t3: 500ms, suspicion: 90s, expiry: 8m }
+config: { strategy: described, t1: 10s, t2: 500ms, t3: 500ms, suspicion: 90s, expiry: 8m }
 network: { latency: { exponential: 50ms } }
 workload:
   - whoIsThere: { rate: 0.2/s }

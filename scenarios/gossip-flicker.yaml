@@ -10,7 +10,7 @@ seed: 1
 nodes: 8
 duration: 15m
 # Forwarding and expiring are rare, so that some peers have expired n3 while others still forward it.
-config: { t3: 10s, t4: 40s, expiry: 2m }
+config: { strategy: described, t3: 10s, t4: 40s, expiry: 2m }
 network: { latency: { exponential: 50ms } }
 faults:
   - { at: 3m, crash: n3 }

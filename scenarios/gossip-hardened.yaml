@@ -9,7 +9,7 @@ variant: hardened
 seed: 1
 nodes: 16
 duration: 25m
-config: { listed: 20, t2: 1s, t3: 1s, allowedLoss: 5%, suspicion: 3m }
+config: { strategy: described, listed: 20, t2: 1s, t3: 1s, allowedLoss: 5%, suspicion: 3m }
 network: { latency: { lognormal: { median: 40ms, sigma: 0.5 } }, loss: 5%, duplicate: 2% }
 workload:
   - addFile: { rate: 6/min, until: 12m }

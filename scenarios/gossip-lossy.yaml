@@ -8,7 +8,7 @@ variant: hardened
 seed: 1
 nodes: 24
 duration: 20m
-config: { t1: 30s, t2: 500ms, t3: 500ms, allowedLoss: 30%, suspicion: 3m }
+config: { strategy: described, t1: 30s, t2: 500ms, t3: 500ms, allowedLoss: 30%, suspicion: 3m }
 network: { latency: { exponential: 200ms }, loss: 30%, duplicate: 5% }
 workload:
   - addFile: { rate: 6/min, until: 8m }

@@ -9,6 +9,7 @@ seed: 1
 nodes: 9
 duration: 3h
 config:
+  strategy: described
   # Nothing spreads without a quorum.
   t1: 1d
   t2: 1d

@@ -10,6 +10,7 @@ system: gossip
 variant: described
 seed: 1
 nodes: 8
+config: { strategy: described } # also with --set variant=hardened
 duration: 25m
 network: { latency: { exponential: 50ms } }
 workload:

@@ -9,6 +9,7 @@ system: gossip
 variant: described
 seed: 1
 nodes: 8
+config: { strategy: described } # also with --set variant=hardened
 duration: 12m
 network: { latency: { exponential: 50ms } }
 workload:

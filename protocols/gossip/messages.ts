@@ -23,7 +23,9 @@ export type GossipDatagram =
   /** Rumor mongering: which of the received rumors were new to the sender. */
   | { readonly kind: 'feedback'; readonly replies: readonly Feedback[] }
   /** Push-sum: a part of the sender's sum and weight. */
-  | { readonly kind: 'share'; readonly sum: number; readonly weight: number };
+  | { readonly kind: 'share'; readonly sum: number; readonly weight: number }
+  /** The sender is new in the configuration file; see `newcomers.ts`. */
+  | { readonly kind: 'joined' };
 
 export type QuorumRequest =
   { readonly kind: 'read'; readonly origin: Address } | { readonly kind: 'write'; readonly carried: AgedMetadata };
@@ -105,6 +107,7 @@ export const MESSAGES: MessageTable<GossipMessage> = {
     bytes: HEADER + 2 * FRACTION,
     text: ({ sum, weight }) => `sum ${formatNumber(sum)}, weight ${formatNumber(weight)}`,
   },
+  joined: { purpose: 'joins', bytes: HEADER, text: () => 'add me to your configuration file' },
 };
 
 /** The metadata in a message. */

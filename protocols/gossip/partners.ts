@@ -1,22 +1,27 @@
 /** Random partners from the configuration file, whether they are alive or not. */
 import { type Address, type MachineEnvironment, NO_PROCESS } from '../../sim/protocol.ts';
+import { countListed } from './newcomers.ts';
 import type { PeerState } from './state.ts';
 import type { GossipTypes } from './types.ts';
 
 /** Different partners for a message: neighbours, or any peers if the topology is full. */
 export function drawPartners(
-  { neighbours }: PeerState,
+  state: PeerState,
   ctx: MachineEnvironment<GossipTypes>,
   { count = ctx.config.fanout, except = NO_PROCESS } = {},
 ): readonly Address[] {
-  if (neighbours === null) return drawOtherPeers(ctx, count, except);
+  const { neighbours } = state;
+  if (neighbours === null) return drawOtherPeers(ctx, count, except, countListed(state, ctx));
   const others = neighbours.filter((address) => address !== except);
   return drawSample(others, count, ctx);
 }
 
 /** A random peer of the file other than this one and `except`, or `NO_PROCESS` if there is none. */
-export function drawOtherPeer(ctx: MachineEnvironment<GossipTypes>, except: Address = NO_PROCESS): Address {
-  const { peers } = ctx.config;
+export function drawOtherPeer(
+  ctx: MachineEnvironment<GossipTypes>,
+  except: Address = NO_PROCESS,
+  peers = ctx.config.peers,
+): Address {
   const low = Math.min(ctx.self, except);
   const high = Math.max(ctx.self, except);
   const left = peers - inFile(ctx.self, peers) - (except === ctx.self ? 0 : inFile(except, peers));
@@ -32,8 +37,8 @@ export function drawOtherPeers(
   ctx: MachineEnvironment<GossipTypes>,
   count: number,
   except = NO_PROCESS,
+  peers = ctx.config.peers,
 ): readonly Address[] {
-  const { peers } = ctx.config;
   const found: Address[] = [];
   if (count * 4 > peers) {
     for (let address = 0; address < peers; address++)
@@ -42,7 +47,7 @@ export function drawOtherPeers(
   }
   // Among many peers a repeated draw is rare, and to list them all would be expensive.
   while (found.length < count) {
-    const one = drawOtherPeer(ctx, except);
+    const one = drawOtherPeer(ctx, except, peers);
     if (!found.includes(one)) found.push(one);
   }
   return found;

@@ -1,7 +1,7 @@
 /**
  * A peer: which function handles each input. The original protocol is in `gossip.ts`, and the
  * clients' operations are in `queries.ts`. `partners.ts` draws the partners, among all peers or
- * among a peer's neighbours. The files in `algorithms/` go beyond the original:
+ * among a peer's neighbours, and `newcomers.ts` adds those that join. The files in `algorithms/` go beyond the original:
  * - `anti-entropy.ts` and `rumor.ts` replace activities 2 and 3 by a cycle every t2;
  * - `failure-detector.ts` uses new versions as heartbeats;
  * - `push-sum.ts` estimates the mean of the peers' values;
@@ -18,6 +18,7 @@ import { QUORUMS, read, write } from './algorithms/quorum.ts';
 import { receiveFeedback, receiveRumors, respondToPull, spreadRumors } from './algorithms/rumor.ts';
 import { expire, look, onPeriod, receive, start, tellOther, tellOwn } from './gossip.ts';
 import { type GossipDatagram, MESSAGES } from './messages.ts';
+import { addToList, announce, readList } from './newcomers.ts';
 import { changeFolder, whoHas, whoIsThere } from './queries.ts';
 import { countReceipt } from './sending.ts';
 import type { PeerState } from './state.ts';
@@ -33,14 +34,18 @@ const DATAGRAMS: DatagramHandlers<GossipTypes, GossipDatagram> = {
   pull: (state, { from }, ctx) => respondToPull(state, from, [], ctx),
   feedback: (state, { message }) => receiveFeedback(state, message.replies),
   share: (state, { message }) => receiveShare(state, message),
+  joined: (state) => state,
 };
 const onMessage = byMessage(DATAGRAMS);
 
 export const peer = defineMachine<GossipTypes>({
-  start: (boot, durable, ctx) => startPushSum(restoreCopies(start(boot, durable, ctx), ctx), boot.value, ctx),
+  start(boot, durable, ctx) {
+    const state = readList(start(boot, durable, ctx), boot, ctx);
+    return startPushSum(restoreCopies(state, ctx), boot.value, ctx);
+  },
 
   onDatagram(state, input, ctx) {
-    const next = onMessage(state, input, ctx);
+    const next = onMessage(addToList(state, input.from, ctx), input, ctx);
     return MESSAGES[input.message.kind].purpose === 'metadata' ? countReceipt(next) : next;
   },
 
@@ -55,6 +60,8 @@ export const peer = defineMachine<GossipTypes>({
         return onRound(state, ctx);
       case 'suspect':
         return suspectOverdue(state, ctx);
+      case 'announce':
+        return announce(state, ctx);
       default:
         return onPeriod(state, timer.kind, ctx);
     }

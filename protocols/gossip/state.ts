@@ -89,6 +89,8 @@ export interface PeerState {
   readonly folder: readonly string[];
   /** The peers that it may contact; null for all. */
   readonly neighbours: readonly Address[] | null;
+  /** How many peers its configuration file lists. Missing until a join has added one. */
+  readonly listed?: number;
 
   /** What it knows of the other peers. */
   readonly store: readonly StoreEntry[];

@@ -7,7 +7,7 @@ variant: hardened
 duration: 14m
 nodes: 6
 # A result omits metadata older than `maxAge`. With 1m, chance alone causes that if half of the listed peers are dead.
-config: { listed: 8, t1: 20s, t2: 1s, t3: 1s, t4: 20s, expiry: 2m, maxAge: 90s, allowedLoss: 5%, suspicion: 2m }
+config: { strategy: described, listed: 8, t1: 20s, t2: 1s, t3: 1s, t4: 20s, expiry: 2m, maxAge: 90s, allowedLoss: 5%, suspicion: 2m }
 network: { latency: { exponential: 50ms }, loss: 5%, duplicate: 2% }
 workload:
   - addFile: { rate: 3/min, until: 7m }

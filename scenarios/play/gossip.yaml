@@ -6,7 +6,7 @@ system: gossip
 variant: hardened
 duration: 10m
 nodes: 16
-config: { t1: 20s, t2: 1s, t3: 1s, expiry: 5m, suspicion: 1m, topology: full }
+config: { strategy: described, t1: 20s, t2: 1s, t3: 1s, expiry: 5m, suspicion: 1m, topology: full }
 network: { latency: { exponential: 50ms }, loss: 0% }
 faults: { at: 4m, crash: any 3 }
 workload:

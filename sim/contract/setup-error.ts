@@ -19,6 +19,8 @@ export class SetupError extends Error {
   known: readonly string[] = [];
   /** @internal For settings in conflict: values by their keys in `config`, each of which resolves it. */
   remedies?: Readonly<Record<string, string | number>>;
+  /** @internal Whether the action may be right after more processes have joined. */
+  needsJoins?: boolean;
 
   /** By name: the module of a user's own system may have another copy of this class. */
   static override [Symbol.hasInstance](error: unknown): boolean {

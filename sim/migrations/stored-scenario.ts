@@ -4,10 +4,11 @@ import type { Recording, RecordingOrigin } from '../recording/recording.ts';
 import { shortProblemText } from '../scenario/errors/problem.ts';
 import { type LoadOptions, type LoadResult, loadScenario } from '../scenario/load.ts';
 import { withFormerDefaults } from './former-defaults.ts';
+import { withFormerDerivations } from './former-derivations.ts';
 import { withFormerReadings } from './former-readings.ts';
 import { LENIENT, needsLenience } from './lenient-run.ts';
 import { withRequestIndexes } from './live-log.ts';
-import { readScenario } from './overrides.ts';
+import { readScenario, type StoredRuns } from './overrides.ts';
 import { isEarlier } from './releases.ts';
 
 type Stored = RecordingOrigin & Pick<Recording, 'earlier' | 'live'>;
@@ -22,11 +23,16 @@ interface Opened<T> {
 export function loadStoredScenario<T extends Stored>(given: T, options: Options): Opened<T> {
   // A recording was migrated when it was read.
   const migrated = isRecording(given) ? given : withFormerReadings(given);
-  const { stored: read, loaded } = loadWithoutRefusedFiles(withFormerDefaults(migrated, options.systems), options);
+  const { stored: read, loaded } = loadWithoutRefusedFiles(withFormerSettings(migrated, options.systems), options);
   if (!loaded.ok) return { stored: read, loaded };
   const stored = read.live === undefined ? read : { ...read, live: withRequestIndexes(read.live, loaded.plan) };
   if (!isRecording(stored) || !needsLenience(stored, loaded.plan)) return { stored, loaded };
   return loadWithoutRefusedFiles({ ...stored, overrides: [LENIENT, ...stored.overrides] }, options);
+}
+
+/** Writes the defaults of its release into a stored file, as far as they depend on its system. */
+export function withFormerSettings<T extends StoredRuns>(stored: T, systems: Options['systems']): T {
+  return withFormerDerivations(withFormerDefaults(stored, systems), systems);
 }
 
 /** A link may have only a scenario. */

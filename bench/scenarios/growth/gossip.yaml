@@ -2,6 +2,7 @@
 system: gossip
 seed: 1
 nodes: 20
+config: { strategy: described }
 duration: 3m
 network: { latency: { exponential: 20ms } }
 faults:

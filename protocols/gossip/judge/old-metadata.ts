@@ -1,9 +1,11 @@
 /** Whether peers hold metadata for too long: that of a dead peer, of an earlier incarnation, or beyond an age. */
+
 import { type Address, formatDuration, type Violation } from '../../../sim/protocol.ts';
 import { get } from '../../common/trie.ts';
 import { violation } from '../../common/world.ts';
 import { find } from '../by-origin.ts';
 import { isUsable } from '../queries.ts';
+import { currentConfig } from '../setup/grown-config.ts';
 import type { StoreEntry } from '../state.ts';
 import type { GossipWorld } from '../types.ts';
 import { describeVersion } from './explain.ts';
@@ -33,7 +35,7 @@ const unheardRestarts = new OriginSearch((truth) =>
 export function checkDead(
   world: GossipWorld,
   judgeState: JudgeState,
-  boundUs = deletionBoundUs(world.config),
+  boundUs = deletionBoundUs(currentConfig(world)),
 ): Violation | null {
   if (world.config.expiryUs === null) return null;
   return firstDead(judgeState, (dead, endedAtUs) => {
@@ -78,7 +80,7 @@ export function checkStaleNames(world: GossipWorld, judgeState: JudgeState): Vio
 export function checkRestarts(
   world: GossipWorld,
   judgeState: JudgeState,
-  boundUs = world.config.spreadBoundUs,
+  boundUs = currentConfig(world).spreadBoundUs,
 ): Violation | null {
   const sinceUs = world.nowUs - boundUs;
   return unheardRestarts.findFirst(judgeState, sinceUs, (truth, origin) => {

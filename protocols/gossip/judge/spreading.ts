@@ -1,9 +1,11 @@
 /** Whether the versions of each live peer reach the others: the checks of "all up to date" and "convergence". */
+
 import type { Address, Violation } from '../../../sim/protocol.ts';
 import { forEach } from '../../common/trie.ts';
 import { nameOf, violation } from '../../common/world.ts';
 import { find } from '../by-origin.ts';
 import { sameNames, versionText } from '../metadata.ts';
+import { currentConfig } from '../setup/grown-config.ts';
 import type { GossipWorld } from '../types.ts';
 import { describeIncarnations } from './explain.ts';
 import { findVersionIndex, firstMadeSince, type OriginHistory } from './ground-truth.ts';
@@ -63,13 +65,13 @@ function checkPublished(world: GossipWorld, { lastChanges }: JudgeState, moreUs:
 }
 
 export function checkConvergence(world: GossipWorld, judgeState: JudgeState): Violation | null {
-  const sinceUs = world.nowUs - world.config.spreadBoundUs;
+  const sinceUs = world.nowUs - currentConfig(world).spreadBoundUs;
   const late = spreading.findFirst(judgeState, sinceUs, (truth, origin) => {
     // The newest version that had enough time. Those of an earlier incarnation need not spread.
     const index = firstMadeSince(truth, sinceUs) - 1;
     return index < truth.firstOfLife ? null : lacksVersion(truth, origin, index, world, judgeState, sinceUs);
   });
-  return late ?? checkPublished(world, judgeState, world.config.spreadBoundUs);
+  return late ?? checkPublished(world, judgeState, currentConfig(world).spreadBoundUs);
 }
 
 /** A live peer, started by `sinceUs`, that has neither this version nor a newer one. */

@@ -1,7 +1,9 @@
 /** The accuracy and the completeness of the failure detector (Chandra and Toueg 1996, section 3). */
+
 import type { Address, Violation } from '../../../sim/protocol.ts';
 import { liveProcesses, nameOf, violation } from '../../common/world.ts';
 import { find } from '../by-origin.ts';
+import { currentConfig } from '../setup/grown-config.ts';
 import type { PeerState } from '../state.ts';
 import type { GossipWorld } from '../types.ts';
 import type { JudgeState } from './state.ts';
@@ -16,7 +18,7 @@ export function checkLiveTrusted(world: GossipWorld): Violation | null {
 export function checkDeadSuspected(
   world: GossipWorld,
   judgeState: JudgeState,
-  boundUs = suspicionBoundUs(world.config),
+  boundUs = suspicionBoundUs(currentConfig(world)),
 ): Violation | null {
   if (world.config.suspicionUs === null) return null;
   const endedBeforeUs = world.nowUs - boundUs;

@@ -20,7 +20,7 @@ import { allAddresses, liveProcesses, processesWithRole } from '../../common/wor
 import { sortedNames } from '../metadata.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
 import type { GossipConfig } from './config.ts';
-import { chooseNeighbours } from './topology.ts';
+import { chooseNeighbours, relink } from './topology.ts';
 
 /** What a scenario can say about a peer, at the start and when it joins. */
 const peerSettings = settings({
@@ -62,24 +62,34 @@ export const membership: Membership<GossipTypes> = {
     if (name !== undefined && processesWithRole(world, 'peer').some((peer) => peer.name === name)) {
       throw new SetupError(`join: there is a "${name}" already; use \`restart\` to bring it back`);
     }
-    // Addresses are never used twice, so the configuration file must list one more.
-    if (size < config.peers) return makeSpec(size, name ?? freeName(size, world), config, random, own);
+    // Addresses are never used twice, so a fixed configuration file must list one more.
+    if (size < countRoom(config)) return makeSpec(size, name ?? freeName(size, world), config, random, own);
     if (name === undefined) return null;
     throw new SetupError(
       `join: the configuration file has only ${config.peers} peers, without ${name}; expected config.listed: ${size + 1}`,
     );
   },
-  whyFull: ({ size, config: { peers } }) =>
-    size < peers ? null : `all ${peers} peers that the configuration file lists have started (raise config.listed)`,
+  reboot({ size, config }, { address, boot }) {
+    const before = boot.listed ?? config.peers;
+    if (size <= before) return boot;
+    return { ...boot, listed: size, neighbours: relink(boot.neighbours, address, before, size, config.topology) };
+  },
+  whyFull: ({ size, config }) =>
+    size < countRoom(config)
+      ? null
+      : `all ${config.peers} peers that the configuration file lists have started (raise config.listed)`,
   scale(world, group, size, random) {
     checkGroup(group, 'peers');
     const live = liveProcesses(world).map(({ address }) => address);
-    const room = Math.min(size - live.length, world.config.peers - world.size);
+    const room = Math.min(size - live.length, countRoom(world.config) - world.size);
     const addresses = Array.from({ length: Math.max(0, room) }, (_, i) => world.size + i);
     const join = addresses.map((address) => makeSpec(address, freeName(address, world), world.config, random));
     return { join, leave: live.slice(size) };
   },
 };
+
+/** How many peers can ever start. */
+const countRoom = ({ hasFixedList, peers }: GossipConfig) => (hasFixedList ? peers : Infinity);
 
 /** `n3`, or `n3-2` if a participant is called n3. */
 function freeName(address: Address, world: GossipWorld): string {
@@ -107,11 +117,13 @@ function makeSpec(
   { files = config.filesAtStart, value = address, address: endpoint }: PeerSettings = {},
   pick: PickFiles<string> = (count) => drawFiles(count, config, random),
 ): ProcessSpec<GossipTypes> {
-  const publishes = address < config.publishers;
+  const publishes = address < (config.maxPublishers ?? Infinity);
   const pickNames = (count: number) => (publishes ? sortedNames(pick(count)) : []);
   const names = typeof files === 'number' ? pickNames(files) : files;
-  const neighbours = chooseNeighbours(address, config.peers, config.topology, random);
-  return { role: 'peer', name, host: parseHost(endpoint), boot: { publishes, files: names, neighbours, value } };
+  const listed = Math.max(config.peers, address + 1);
+  const neighbours = chooseNeighbours(address, listed, config.topology, random);
+  const boot = { publishes, files: names, neighbours, value, ...(listed > config.peers && { listed }) };
+  return { role: 'peer', name, host: parseHost(endpoint), boot };
 }
 
 /** The i-th name of the catalogue. */

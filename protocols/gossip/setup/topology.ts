@@ -2,7 +2,7 @@
  * Networks of a given shape, in which a peer knows only its neighbours. The line and the grids are
  * one construction with 1, 2 or 3 dimensions: peers fill them in order of address, so the last row
  * may be incomplete. An imperfect grid has the same neighbours, and each peer knows one more random
- * peer, which need not know it.
+ * peer, which need not know it. After a join, the shape is that of the larger number of peers.
  */
 import { type Address, largestIn, type Random, SetupError } from '../../../sim/protocol.ts';
 import { maximum } from '../../common/numbers.ts';
@@ -15,14 +15,20 @@ type Shape = (typeof TOPOLOGIES)[number];
 export type Topology = Shape | readonly (readonly Address[])[];
 
 /**
- * @param chosen a shape, or pairs of numbers from 1. @throws SetupError for a number without a
- * peer.
+ * @param chosen a shape, or pairs of numbers from 1.
+ * @param mayGrow whether a number may be that of a peer that joins later.
+ * @throws SetupError for a number without a peer.
  */
-export function buildTopology(chosen: Shape | readonly (readonly [number, number])[], peers: number): Topology {
+export function buildTopology(
+  chosen: Shape | readonly (readonly [number, number])[],
+  peers: number,
+  mayGrow = false,
+): Topology {
   if (typeof chosen === 'string') return chosen;
   const largest = largestIn(chosen);
-  if (largest > peers) throw new SetupError(`topology: it has a node ${largest}, but there are only ${peers} peers`);
-  const neighbours = Array.from({ length: peers }, (): Address[] => []);
+  if (largest > peers && !mayGrow)
+    throw new SetupError(`topology: it has a node ${largest}, but there are only ${peers} peers`);
+  const neighbours = Array.from({ length: Math.max(peers, largest) }, (): Address[] => []);
   for (const [a, b] of chosen) {
     neighbours[a - 1].push(b - 1);
     neighbours[b - 1].push(a - 1);
@@ -47,10 +53,31 @@ export function chooseNeighbours(
   random: Random,
 ): readonly Address[] | null {
   if (topology === 'full') return null;
-  if (typeof topology !== 'string') return topology[address] ?? [];
-  if (topology === 'ring') return [...new Set([(address + peers - 1) % peers, (address + 1) % peers])];
-  const near = inGrid(address, peers, DIMENSIONS[topology]);
-  return topology.startsWith('imperfect') ? addRandomNeighbour(near, address, peers, random) : near;
+  const near = listRegular(address, peers, topology);
+  const isImperfect = typeof topology === 'string' && topology.startsWith('imperfect');
+  return isImperfect ? addRandomNeighbour(near, address, peers, random) : near;
+}
+
+/** A peer's neighbours after the network has grown from `before` to `after` peers. It keeps its random one. */
+export function relink(
+  neighbours: readonly Address[] | null,
+  address: Address,
+  before: number,
+  after: number,
+  topology: Topology,
+): readonly Address[] | null {
+  if (neighbours === null || topology === 'full') return null;
+  const former = listRegular(address, before, topology);
+  return [
+    ...new Set([...listRegular(address, after, topology), ...neighbours.filter((each) => !former.includes(each))]),
+  ];
+}
+
+/** The neighbours that no random draw decides. */
+function listRegular(address: Address, peers: number, topology: Exclude<Topology, 'full'>): readonly Address[] {
+  if (typeof topology !== 'string') return (topology[address] ?? []).filter((each) => each < peers);
+  if (topology !== 'ring') return inGrid(address, peers, DIMENSIONS[topology]);
+  return [...new Set([(address + peers - 1) % peers, (address + 1) % peers])].filter((each) => each !== address);
 }
 
 function inGrid(address: Address, peers: number, dimensions: number): readonly Address[] {
@@ -103,8 +130,11 @@ export function measureTopology(
   };
 }
 
-export function isConnected(topology: Topology): boolean {
-  return typeof topology === 'string' || listDistances(topology).length === topology.length;
+/** @param peers those that are listed now. A peer that has yet to join links nobody. */
+export function isConnected(topology: Topology, peers: number): boolean {
+  if (typeof topology === 'string') return true;
+  const present = Array.from({ length: peers }, (_, address) => listRegular(address, peers, topology));
+  return listDistances(present).length === peers;
 }
 
 /** Hops from the first peer to each one that it reaches. */

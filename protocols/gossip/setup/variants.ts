@@ -26,6 +26,12 @@ const DESCRIBED = {
    * metadata, and its clients cannot tell.
    */
   answersBoundAge: false,
+  /**
+   * The default strategy is push-pull anti-entropy, which exchanges all metadata at once. Without it
+   * (slow forwarding) a peer forwards one entry at a time, so among more than about 20 peers metadata
+   * expires faster than it spreads. The setting `strategy` overrides this trait.
+   */
+  exchangesDigests: false,
 };
 
 export type GossipTraits = Readonly<typeof DESCRIBED>;
@@ -37,12 +43,13 @@ export const VARIANTS = {
   },
   hardened: {
     description:
-      'Metadata carries its age, incarnation numbers rank above versions, death certificates block expired metadata, and results have bounded staleness.',
+      'Metadata spreads by push-pull and carries its age, incarnation numbers rank above versions, death certificates block expired metadata, and results have bounded staleness.',
     traits: {
       ageTravels: true,
       incarnations: true,
       deathCertificates: true,
       answersBoundAge: true,
+      exchangesDigests: true,
     } satisfies GossipTraits,
   },
 } satisfies Readonly<Record<string, Variant>>;

@@ -7,6 +7,7 @@ import { SetupError } from '../../contract/setup-error.ts';
 import type { ProcessStatus, ProcessView, World } from '../../contract/world.ts';
 import { Streams } from '../../random/streams.ts';
 import { didYouMean } from '../errors/problem.ts';
+import { mayGrow } from '../growth.ts';
 import type { Action, Plan } from '../plan.ts';
 import type { ProcessNames } from './names.ts';
 
@@ -50,7 +51,8 @@ export class DryRun {
     // Some systems refuse a process only because it is down.
     if (this.tryAction(action, 'up') === null) return null;
     const error = this.tryAction(action, 'down');
-    return error instanceof SetupError ? this.toValidationError(error, argumentTexts(action)) : null;
+    if (!(error instanceof SetupError) || (error.needsJoins && mayGrow(this.plan))) return null;
+    return this.toValidationError(error, argumentTexts(action));
   }
 
   /** Null if the system accepts the action. */

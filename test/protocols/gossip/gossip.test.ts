@@ -97,7 +97,7 @@ test('the results, violations and metrics of a small run with faults', async () 
 const BOOT = { publishes: true, files: ['a'], neighbours: null, value: 0 };
 test('the first timers are drawn within their periods: a look from 0, the others from 1', () => {
   const timers = (publishes: boolean, int: (count: number) => number) => {
-    const ctx = contextOf(configOf({ settings: { t3: '3s' } }), 0, 0, { ...FIRST, int });
+    const ctx = contextOf(configOf({ settings: { strategy: 'described', t3: '3s' } }), 0, 0, { ...FIRST, int });
     const { effects } = startOf(peer, { ...BOOT, publishes }, null, ctx);
     return effects.filter(({ kind }) => kind === 'setTimer').map(({ us }) => us);
   };

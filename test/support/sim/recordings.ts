@@ -31,7 +31,7 @@ system: gossip
 seed: 7
 nodes: 6
 duration: 2m
-config: { t1: 10s }
+config: { strategy: described, t1: 10s }
 network: { latency: { exponential: 50ms }, loss: 2% }
 workload:
   - whoHas: { rate: 1/s }

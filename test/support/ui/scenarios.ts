@@ -47,7 +47,7 @@ workload: [ { publish: { rate: 1/s } } ]
 ${SMALL_RUN}`,
   gossip: `system: gossip
 nodes: 4
-config: { t1: 10s, t2: 1s, t3: 1s }
+config: { strategy: described, t1: 10s, t2: 1s, t3: 1s }
 workload: [ { whoHas: { rate: 1/s, from: 2s } } ]
 ${SMALL_RUN}`,
 };

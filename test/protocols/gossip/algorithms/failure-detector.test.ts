@@ -12,7 +12,15 @@ describe('failure detection', () => {
   const parts = {
     nodes: 2,
     durationUs: 2 * MINUTE,
-    settings: { t1: '10s', t2: '10s', t3: '1d', phase: 'together', suspicion: '25s', expiry: 'never' },
+    settings: {
+      strategy: 'described',
+      t1: '10s',
+      t2: '10s',
+      t3: '1d',
+      phase: 'together',
+      suspicion: '25s',
+      expiry: 'never',
+    },
     network: { latency: { kind: 'constant', us: 100_000 } },
   } as const;
 

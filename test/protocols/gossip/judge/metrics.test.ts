@@ -124,6 +124,7 @@ describe('metrics', () => {
   const usual = run(gossip, {
     nodes: 8,
     durationUs: 5 * MINUTE,
+    settings: { strategy: 'described' },
     workload: [
       { operation: 'whoHas', arrivals: { kind: 'rate', perSecond: 1 } },
       { operation: 'whoIsThere', arrivals: { kind: 'rate', perSecond: 0.2 } },
@@ -142,7 +143,7 @@ describe('metrics', () => {
     const other = run(gossip, {
       nodes: 4,
       durationUs: MINUTE,
-      settings: { t1: '5s', pushSum: { every: '1s', stop: 'arrivals' } },
+      settings: { strategy: 'described', t1: '5s', pushSum: { every: '1s', stop: 'arrivals' } },
       actions: script([
         [10, operation('addFile', 'n1', { file: 'new.txt' })],
         [30, operation('estimate', 'n1')],

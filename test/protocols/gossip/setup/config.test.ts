@@ -28,9 +28,15 @@ describe('settings', () => {
 });
 
 describe('variants', () => {
-  test('differ in traits only, and each can be set by itself', () => {
-    const described = configOf({ variant: 'described' });
-    const hardened = configOf({ variant: 'hardened' });
+  test('have their own default strategies', () => {
+    const strategies = ['described', 'hardened'].map((variant) => configOf({ variant }).strategy);
+    expect(strategies).toEqual(['described', 'push-pull']);
+  });
+
+  test('with one strategy, differ in traits only, and each can be set by itself', () => {
+    const settings = { strategy: 'push' };
+    const described = configOf({ variant: 'described', settings });
+    const hardened = configOf({ variant: 'hardened', settings });
     expect({ ...described, traits: hardened.traits }).toEqual(hardened);
     for (const trait of Object.keys(described.traits)) {
       expect(described.traits).toHaveProperty(trait, false);

@@ -11,7 +11,7 @@ describe('the view', () => {
   const plan = planOf(gossip, {
     nodes: 4,
     durationUs: 10 * MINUTE,
-    settings: { files: 2, t1: '20s' },
+    settings: { strategy: 'described', files: 2, t1: '20s' },
     network: { latency: { kind: 'constant', us: 200_000 } },
     actions: script([[60, crash('n3')]]),
   });
