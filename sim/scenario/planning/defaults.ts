@@ -25,12 +25,18 @@ export function baseNetworkPlan(settings: NetworkSettings): NetworkPlan {
 /** The network of a scenario without `network:`. */
 export const QUIET_NETWORK = baseNetworkPlan(network.parse({}));
 
+export const MAX_CURVE_SAMPLES = 200;
+
 /**
- * 200 samples in a run, at least a millisecond apart. A sample reads every process, so large
- * systems have fewer: 40 with 10,000 nodes, and never less than 20.
+ * How many samples a curve has. A sample reads every process, so large systems have fewer: 40 with
+ * 10,000 nodes, and never less than 20.
  * @param nodes 0 if the system decides about their number.
  */
+export function countSamples(nodes: number): number {
+  return Math.max(20, Math.min(MAX_CURVE_SAMPLES, Math.round(400_000 / nodes)));
+}
+
+/** The samples of a curve are at least a millisecond apart. */
 export function defaultSampleUs(durationUs: number, nodes: number): number {
-  const samples = Math.max(20, Math.min(200, Math.round(400_000 / nodes)));
-  return Math.max(MILLISECOND, Math.ceil(durationUs / samples));
+  return Math.max(MILLISECOND, Math.ceil(durationUs / countSamples(nodes)));
 }

@@ -30,9 +30,9 @@ describe('later', () => {
     expect(join({ service: 'commission1', name: 'spare' })).toEqual(replica('spare', 'commission1', 2));
   });
 
-  test('a newcomer without a name goes to the commission with the fewest replicas, if it has lost some for good', () => {
+  test('a newcomer of churn goes to the commission with the fewest replicas, if it has lost some for good', () => {
     const world = worldOf();
-    const next = (args = {}) => membership.join(world, args, FIRST)?.name;
+    const next = () => membership.join(world, membership.churnArguments(world), FIRST)?.name;
     world.add({ role: 'gateway', name: 'new', host: null, boot: { role: 'gateway', commission: 'new', agents: [1] } });
     world.set('commission1-1', { status: 'down' });
     expect(next()).toBe('user3');
