@@ -44,8 +44,8 @@ const BUILT_IN: Readonly<Record<string, BuiltIn>> = {
     optionalFields: {},
   } satisfies BuiltIn<ChordTypes>,
   gossip: {
-    timers: toKeys('look', 'tellOwn', 'tellOther', 'expire', 'cycle', 'share', 'suspect'),
-    optionalFields: toKeys('isUnsaved', 'copies'),
+    timers: toKeys('look', 'tellOwn', 'tellOther', 'expire', 'cycle', 'share', 'suspect', 'announce'),
+    optionalFields: toKeys('isUnsaved', 'copies', 'listed'),
     countTraffic: countGossipTraffic,
   } satisfies BuiltIn<GossipTypes>,
   news: {

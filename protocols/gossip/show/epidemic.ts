@@ -128,12 +128,15 @@ function countStages(courses: readonly Course[], us: number): Record<Stage, numb
 }
 
 function listLinks(peers: readonly ProcessView<GossipTypes>[]): readonly SceneLink[] {
-  const isListed = (from: Address, to: Address) => to < from && peers[to].boot.neighbours?.includes(from) === true;
-  return peers.flatMap(({ address: from, boot }) =>
-    (boot.neighbours ?? []).flatMap((to): SceneLink[] =>
+  // A join changes the neighbours in a peer's state, and those in its boot only at a restart.
+  const neighboursOf = ({ state, boot }: ProcessView<GossipTypes>) => (state ?? boot).neighbours ?? [];
+  const isListed = (from: Address, to: Address) => to < from && neighboursOf(peers[to]).includes(from);
+  return peers.flatMap((peer) => {
+    const from = peer.address;
+    return neighboursOf(peer).flatMap((to): SceneLink[] =>
       isListed(from, to) ? [] : [{ from, to, kind: 'normal', tone: 'faded' }],
-    ),
-  );
+    );
+  });
 }
 
 /** Null unless the rumor has died out before it reached all peers. */
