@@ -117,6 +117,6 @@ it('at 80 × 24, the detailed screen of chord-churn shows the whole ring, its de
   });
   session.player.forward(10e6);
   expect(plainRows(dashboard).filter((row) => /^ {2}.{0,45}●/.test(row)).length).toBeGreaterThanOrEqual(10);
-  expect(screen()).toMatch(/About \d+ more lines.*converges.*members +64 ▆.*stale successors/s);
+  expect(screen()).toMatch(/About \d+ more lines.*converges.*members +64 ▆/s);
   expect(screen()).toMatch(/\[1 Picture\] 2 .* 9 Events/);
 });

@@ -43,10 +43,12 @@ export function describeDatabase(
     ...(extra === 0 ? [] : [say(`${formatNumber(extra)} not committed`, 'wrong')]),
   ];
   const items = listItems(state, cluster, sought);
-  const flawed = items.filter(({ isMarked }) => isMarked).slice(0, 1);
+  const flawed = commits ? items.filter(({ isMarked }) => isMarked) : [];
+  const shorten = (rows: Rows) => rows.map((_, omitted) => rows.slice(0, rows.length - omitted));
   return [
-    ...items.map((_, omitted) => [...summary, ...items.slice(0, items.length - omitted)]),
-    ...(commits && flawed.length > 0 ? [flawed] : []),
+    ...shorten(items).flatMap((some) => (some.length < flawed.length ? [] : [[...summary, ...some]])),
+    // In a database that works, a duplicate matters more than the summary.
+    ...shorten(flawed),
     summary,
     ...[duty, briefDuty].flatMap((head) => stocks.map((stock) => [head, stock])),
     [duty],

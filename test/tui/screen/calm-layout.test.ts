@@ -1,7 +1,6 @@
 /** What a reader of the default screen sees in the five starters: before, during and after their fault at 20 s. */
 import { describe, expect, test } from 'vitest';
 import { formatTitle } from '../../../sim/base/format.ts';
-import { chooseCurves } from '../../../tui/screen/lists.ts';
 import { eachNth } from '../../support/long.ts';
 import { at, MIDDLE, openScenario, SMALL } from '../../support/ui/open-scenario.ts';
 import { listPanels } from '../split-panels.ts';
@@ -164,8 +163,11 @@ test('a ring stays in place when the first gauges and results arrive', () => {
   expect(listPanels(run)[0].size).toEqual(size);
 });
 
-test('a gauge that has always been 0 gives its row to the next one', () => {
-  const gauge = (name: string, values: number[], curve?: string) => ({ name, values, definition: { curve } });
-  const gauges = [gauge('flat', [0, 0], 'flat'), gauge('was 1', [1, 0], 'was 1'), gauge('a', [2]), gauge('b', [3])];
-  expect(chooseCurves({ gauges }).map(({ name }) => name)).toEqual(['was 1', 'a']);
+test('a gauge appears once it has been other than 0', () => {
+  const { press, screen } = openScenario('start/chord', { size: MIDDLE });
+  press(...at('15s'));
+  expect(screen()).toMatch(/members +\d/);
+  expect(screen()).not.toContain('stale fingers');
+  press(...at('40s'));
+  expect(screen()).toContain('stale fingers');
 });
