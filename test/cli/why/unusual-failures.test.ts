@@ -84,7 +84,7 @@ test('the JSON has the entries that take a cause away', async () => {
 
 describe('the register of the manual, split in halves', () => {
   const SPLIT = `system: register
-variant: majority
+variant: correct
 nodes: 4
 duration: 30s
 faults: { at: 1s, partition: [ '0-1', rest ] }

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { explain } from '../../../../lib/index.ts';
+import { defineMachine, defineSystem, SECOND } from '../../../../lib/protocol.ts';
 import type { Plan } from '../../../../sim/index.ts';
 import { findFix } from '../../../../sim/tools/why/fixes.ts';
 import { runToCompletion } from '../../../../sim/tools/why/question.ts';
@@ -64,4 +66,39 @@ test('an error of `configure` is not hidden', () => {
     throw new TypeError('a bug');
   };
   expect(() => fixIn({ ...plan, system: { ...plan.system, configure } })).toThrow('a bug');
+});
+
+test.each([
+  ['correct', 'baseline', false],
+  ['paper', 'other', false],
+  ['flawed', 'fixed', true],
+])('with the variant %s, is a trait of the variant %s a fix? %s', async (own, other, isFix) => {
+  const peer = defineMachine({
+    start(_boot, _saved, ctx) {
+      ctx.setTimer({ kind: 'prune' }, SECOND);
+      return { isEager: true };
+    },
+    onTimer: (state, _input, ctx) => (ctx.config.prunes ? { isEager: false } : state),
+  });
+  const system = defineSystem({
+    name: 'links',
+    variants: {
+      [own]: { description: 'Prunes.', traits: { prunes: true } },
+      [other]: { description: 'Does not.', traits: { prunes: false } },
+    },
+    roles: { peer },
+    properties: { eager: { description: 'The link is eager.', check: (world) => world.process(0).state.isEager } },
+  });
+  const { fix, steps, sentences } = await explain(system, {
+    variant: own,
+    nodes: 2,
+    duration: '2s',
+    expect: { eager: 'always' },
+  });
+  expect(sentences.join()).toContain('With traits.prunes=false');
+  expect([fix.length > 0, steps.some(({ faulty }) => faulty), sentences.join().includes('Fix:')]).toEqual([
+    isFix,
+    isFix,
+    isFix,
+  ]);
 });
