@@ -46,7 +46,12 @@ export function traceRequest(
   );
   const tracer = new RequestTracer(record, entries[0]?.timeUs > record.startUs);
   tracer.select(entries);
-  const { messages } = tracer;
+  let last = log[end];
+  for (let index = end + 1; tracer.outlastsResult && !tracer.isOver && index < log.length; index++) {
+    last = log[index];
+    tracer.select([last]);
+  }
+  const { messages, isOver } = tracer;
   // Messages in flight go to the end, in the order in which they will arrive.
   for (const flight of network?.findInFlight(({ cause }) => tracer.hasSentIn(cause)) ?? []) {
     const sent = tracer.findFlight(flight);
@@ -54,10 +59,10 @@ export function traceRequest(
     sent.sequence = flight.sequence;
     messages.add(sent);
   }
-  // What is still on its way at the result stays only if the request has gone on without it.
+  // What is still on its way at the end stays only if the request has gone on without it.
   return [...messages]
-    .filter((sent) => sent.from !== sent.to && (end < 0 || sent.end || sent.isGivenUp))
-    .map((sent) => toTraced(sent, log[end]))
+    .filter((sent) => sent.from !== sent.to && (!isOver || sent.end || sent.isGivenUp))
+    .map((sent) => toTraced(sent, isOver ? last : undefined))
     .sort((a, b) => a.event - b.event);
 }
 

@@ -6,7 +6,10 @@
  * - A reply or a failure belongs where its call does, whichever step has caused it.
  * - A server's timer belongs to it while the server owes its response. So does the issuer's, if it was
  *   set after a response or a failure, or sends with the same purpose again. Other timers are routine.
+ * - A request ends with its result. But one that returns in its first step, as a broadcast does, goes
+ *   on until none of its messages is on its way.
  */
+import { SECOND } from '../../sim/base/time.ts';
 import type { Address, InFlight, Kinded, OperationRecord } from '../../sim/index.ts';
 import type { LogEntry, Sending } from '../playback/log-entry.ts';
 
@@ -37,6 +40,9 @@ export interface Sent extends Sending {
   isGivenUp?: boolean;
 }
 
+/** Messages may answer each other without end, and a picture cannot show thousands. */
+const AFTER_RESULT = { maxUs: 10 * SECOND, maxMessages: 500 };
+
 export const isMessage = ({ kind }: LogEntry) => kind === 'message' || kind === 'request' || kind === 'reply';
 
 export class RequestTracer {
@@ -48,6 +54,12 @@ export class RequestTracer {
   private readonly record: OperationRecord;
   private readonly hasGap: boolean;
   private last: Act | undefined;
+  /** The request's own messages that have been neither handled nor lost. */
+  private readonly open = new Set<Sent>();
+  private resultUs: number | null = null;
+  private nowUs = 0;
+  /** Whether it has a result, and goes on after that. */
+  outlastsResult = false;
 
   /** @param hasGap whether the log has lost the request's first entries. */
   constructor(record: OperationRecord, hasGap = false) {
@@ -60,18 +72,38 @@ export class RequestTracer {
     return entries.filter((entry) => this.read(entry));
   }
 
+  /** Whether no further entry belongs to the request. */
+  get isOver(): boolean {
+    if (this.resultUs === null) return false;
+    if (!this.outlastsResult || this.open.size === 0) return true;
+    return this.nowUs > this.resultUs + AFTER_RESULT.maxUs || this.messages.size > AFTER_RESULT.maxMessages;
+  }
+
+  private readResult({ timeUs, subject }: LogEntry): void {
+    if (subject !== null) this.addStrays(this.last);
+    this.resultUs = timeUs;
+    this.outlastsResult =
+      subject !== null && this.last?.entry.kind === 'operation' && this.last.isOwn && this.open.size > 0;
+  }
+
   private read(entry: LogEntry): boolean {
     const { kind, sequence, cause, process, peer, subject, step, sent } = entry;
     if (!this.acts.has(sequence)) this.acts.set(sequence, this.acts.get(cause) ?? []);
-    if (kind === 'outcome' && entry.operation === this.record.id && subject !== null) this.addStrays(this.last);
+    this.nowUs = entry.timeUs;
+    if (kind === 'outcome' && entry.operation === this.record.id) this.readResult(entry);
     const hasMessage = subject !== null && (isMessage(entry) || kind === 'loss' || entry.detail === 'queued');
     const via = hasMessage
       ? (this.find(sequence, peer, process, subject) ?? this.addEarlier(entry))
       : this.findCall(entry);
-    if (via !== undefined && kind === 'failure') via.failure = entry;
+    if (via !== undefined && kind === 'failure') this.recordFailure(via, entry);
     if (via !== undefined && hasMessage) this.recordArrivalOrLoss(via, entry);
     if (step === null && sent === undefined) return via?.isOwn ?? false;
     return this.addAct({ entry, via, isOwn: via?.isOwn ?? this.isOwnStep(entry), sent: [] });
+  }
+
+  private recordFailure(call: Sent, entry: LogEntry): void {
+    call.failure = entry;
+    this.open.delete(call);
   }
 
   private recordArrivalOrLoss(message: Sent, entry: LogEntry): void {
@@ -82,6 +114,7 @@ export class RequestTracer {
     message.hasArrived ||= !isLost;
     // Of two copies, the first that is handled counts.
     if ((isHandled || isLost) && !message.end?.step) message.end = entry;
+    if (isHandled || isLost) this.open.delete(message);
     if (kind === 'request' && isHandled) this.calls.set(entry.call, message);
   }
 
@@ -104,7 +137,9 @@ export class RequestTracer {
       if (isReply && call === undefined) continue;
       const each = { ...sending, from, to: call?.from ?? sending.to, by: act, call, isOwn: (call ?? act).isOwn };
       act.sent.push(each);
-      if (each.isOwn) this.messages.add(each);
+      if (!each.isOwn) continue;
+      this.messages.add(each);
+      this.open.add(each);
     }
     if (act.sent.some(({ isOwn }) => isOwn)) this.addStrays(act);
     return act.isOwn;
@@ -130,6 +165,7 @@ export class RequestTracer {
     if (!(setter?.isOwn ?? (this.hasGap && operation === id))) return false;
     // Without a step, these are the effects that have waited for a slow disk.
     if (kind !== 'timer') return step === null;
+    if (this.resultUs !== null) return false;
     if (process !== issuer) return this.owesResponse(process);
     const [first] = this.messages;
     if (first === undefined || sent === undefined || setter?.via !== undefined) return true;
@@ -143,8 +179,8 @@ export class RequestTracer {
     return [...this.messages].some((each) => each.to === process && each.kind !== 'reply' && isOpen(each));
   }
 
-  private findCall({ kind, sequence, process, peer, tag }: LogEntry): Sent | undefined {
-    if (kind !== 'failure') return undefined;
+  private findCall({ kind, sequence, process, peer, tag, isDisconnect }: LogEntry): Sent | undefined {
+    if (kind !== 'failure' || isDisconnect) return undefined;
     const fits = (each: Sent) => each.kind === 'request' && each.to === peer && each.failure === undefined;
     return this.choose(sequence, process, fits, (each) => each.tag === tag);
   }

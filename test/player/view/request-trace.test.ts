@@ -56,6 +56,15 @@ describe('the trail of a request', () => {
     expect(trace(sends(2))).toMatchObject([{ kind: 'loss', to: 1 }]);
   });
 
+  it('follows a request that returns at once, until none of its messages is on its way', () => {
+    const forwards = at(11, 10, 'message', 0, 1, { subject: ask, ...sends(2) });
+    const log = [FIRST, answer(10, -1), forwards, at(12, 11, 'message', 1, 2, { subject: ask })];
+    const routine = [at(13, 11, 'timer', -1, 1, sends(3)), at(14, 13, 'message', 1, 3, { subject: ask })];
+    const trace = (entries: LogEntry[]) => traceRequest(ENDED, entries).map(({ to, event }) => `${to} in ${event}`);
+    expect(trace(log.slice(0, 3))).toEqual(['1 in 111', '2 in Infinity']);
+    expect(trace([...log, ...routine])).toEqual(['1 in 111', '2 in 112']);
+  });
+
   it('keeps a call that has failed although no process took or dropped it', () => {
     const log = [{ ...QUESTION, ...sends(1, ask, 'request') }, at(11, 10, 'failure', 1, 0), answer(11, 10)];
     expect(traceRequest(ENDED, log)).toMatchObject([{ kind: 'loss', sentIn: 110, failure: { event: 111 } }]);
