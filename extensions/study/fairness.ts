@@ -119,6 +119,30 @@ function withOpenEnds(plan: Plan): Plan {
 /** The same names, as the system of each scenario defines them. */
 type MeasuresByScenario = readonly { readonly measures: readonly Measure[] }[];
 
+/** Each system has its own judge, so the same words define another share of verdicts. */
+const identifyDefinition = ({ description, metric }: Measure, system: string) =>
+  metric?.kind === 'share' ? system : description;
+
+/**
+ * The measures of the first scenario, each with a definition that holds for all scenarios. A figure
+ * has it as its caption, and is read without the study's warnings.
+ * @param all the measures of each scenario.
+ */
+export function mergeDefinitions(
+  labels: readonly string[],
+  all: readonly (readonly Measure[])[],
+  systems: readonly string[],
+): readonly Measure[] {
+  return all[0].map((first) => {
+    const same = all.map((measures) => measures.find(({ name }) => name === first.name) ?? first);
+    if (new Set(same.map((each, scenario) => identifyDefinition(each, systems[scenario]))).size === 1) return first;
+    const byText = Map.groupBy(labels.keys(), (scenario) => same[scenario].description);
+    if (byText.size === 1) return { ...first, description: `${first.description} Each system has its own judge.` };
+    const parts = [...byText].map(([text, group]) => `${group.map((each) => labels[each]).join(', ')}: ${text}`);
+    return { ...first, description: ['The definitions differ.', ...parts].join(' ') };
+  });
+}
+
 /** Warns about a name that has several meanings, such as `downloads correct`. */
 export function compareDefinitions(
   labels: readonly string[],
@@ -128,11 +152,7 @@ export function compareDefinitions(
   return all[0].measures.flatMap(({ name }, index) => {
     const groups = describeGroups(
       labels,
-      all.map(({ measures }, scenario) => {
-        const { description, metric } = measures[index];
-        // Each system has its own judge.
-        return metric?.kind === 'share' ? systems[scenario] : description;
-      }),
+      all.map(({ measures }, scenario) => identifyDefinition(measures[index], systems[scenario])),
     );
     return groups === null ? [] : `The scenarios differ in their definitions of "${name}": ${groups}.`;
   });

@@ -72,9 +72,10 @@ export function parseFactor(name: string, written: unknown, design: Design, prob
     problems.value([...at, wrong[0]], describeValue(wrong[1]), EXPECTED);
     return null;
   }
-  const levels = entries.map(([label, edits]) => ({
+  const numbers = parseNames(entries.map(([label]) => label));
+  const levels = entries.map(([label, edits], index) => ({
     label: escapeLine(label),
-    number: null,
+    number: numbers?.[index] ?? null,
     edits: Object.entries(edits as object).map(([key, value]) => ({ path: key, value, at: [...at, label, key] })),
   }));
   return fromLevels(name, levels);
@@ -120,6 +121,16 @@ function numericValue(value: unknown): number | null {
   if (typeof value === 'number') return value;
   if (typeof value !== 'string') return null;
   return parseDuration(value) ?? parseRate(value) ?? parsePercentage(value) ?? parseSize(value);
+}
+
+/** The numbers of named levels such as `10%` and `90%`. Null unless all are different quantities of one kind. */
+function parseNames(names: readonly string[]): readonly number[] | null {
+  const parsePlain = (name: string) => (/^-?\d+(\.\d+)?$/.test(name) ? Number(name) : null);
+  for (const parse of [parsePlain, parseDuration, parseRate, parsePercentage, parseSize]) {
+    const numbers = names.flatMap((name) => (name === '0' ? 0 : (parse(name) ?? [])));
+    if (new Set(numbers).size === names.length) return numbers;
+  }
+  return null;
 }
 
 /** Whether the edit removes an entry of a list, such as one fault. Null would leave an invalid entry there. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compareConditions } from '../../../extensions/study/fairness.ts';
+import { compareConditions, mergeDefinitions } from '../../../extensions/study/fairness.ts';
 import { modify } from '../../../lib/index.ts';
 import { gossip } from '../../../lib/systems.ts';
 import { simulate } from '../../../lib/test.ts';
@@ -32,4 +32,17 @@ test.each([
 ])('faults differ by their strength, and not by their targets or order: %j, %j', (first, second, differ) => {
   const plans = [first, second].map((faults) => simulate(gossip, { duration: '20s', faults }).simulation.plan);
   expect(compareConditions(['a', 'b'], plans).has('faults')).toBe(differ);
+});
+
+test.each([
+  [['Per survivor.', 'Per survivor.', 'Per survivor.'], 'value', 'Per survivor.'],
+  [
+    ['Per survivor.', 'Per founder.', 'Per survivor.'],
+    'value',
+    'The definitions differ. A, C: Per survivor. B: Per founder.',
+  ],
+  [['Correct.', 'Correct.', 'Correct.'], 'share', 'Correct. Each system has its own judge.'],
+])('the definitions %j of a %s in three systems have one text that holds for all', (descriptions, kind, text) => {
+  const all = descriptions.map((description) => [{ name: 'cost', description, metric: { kind } }]);
+  expect(mergeDefinitions(['A', 'B', 'C'], all, ['a', 'b', 'c'])[0].description).toBe(text);
 });

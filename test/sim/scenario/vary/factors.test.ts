@@ -13,6 +13,36 @@ describe('a factor', () => {
     expect(levels?.map(({ label }) => label)).toEqual(labels);
   });
 
+  test.each([
+    [
+      ['10%', '20%', '90%'],
+      [0.1, 0.2, 0.9],
+    ],
+    [
+      ['0', '500ms', '2s'],
+      [0, 500_000, 2_000_000],
+    ],
+    [
+      ['1', '2.5'],
+      [1, 2.5],
+    ],
+    [
+      ['none', '10%'],
+      [null, null],
+    ],
+    [
+      ['1s', '10%'],
+      [null, null],
+    ],
+    [
+      ['1s', '1000ms'],
+      [null, null],
+    ],
+  ])('with the named levels %j has the numbers %j', (names, numbers) => {
+    const factor = factorFor(Object.fromEntries(names.map((name) => [name, { nodes: 2 }])));
+    expect(factor?.levels.map(({ number }) => number)).toEqual(numbers);
+  });
+
   test('gives each level an equal part of the places', () => {
     const factor = factorFor(['x', 'y']);
     expect([0, 0.499, 0.5, 0.999].map((place) => factor?.levelAt(place).label)).toEqual(['x', 'x', 'y', 'y']);
