@@ -2,7 +2,7 @@
 import { describeOmitted } from '../../../../player/recording/actions.ts';
 import { recordingText } from '../../../../sim/recording/write.ts';
 import { csvText } from '../../../../sim/report/csv.ts';
-import { requestRows } from '../../../../sim/report/tables.ts';
+import { requestRows, SAMPLE_WARNING } from '../../../../sim/report/tables.ts';
 import { fileName } from '../format.ts';
 import { requireSession, type WorkerState } from './state.ts';
 
@@ -20,13 +20,10 @@ export function exportRecording(_: object, state: WorkerState): TextFile {
   return { name: `${fileName(view)}.recording`, text };
 }
 
-const IS_SAMPLE =
-  'This run is too long: of its later correct requests, the table has only a sample. The option --requests writes all.';
-
 /** The requests so far, as `--requests` writes them. */
 export function exportAnswers(_: object, state: WorkerState): TextFile {
   const { session } = requireSession(state);
   const { simulation } = session.player;
-  if (simulation.ended.forgotten > 0) session.warn({ why: IS_SAMPLE });
+  if (simulation.ended.forgotten > 0) session.warn({ why: SAMPLE_WARNING });
   return { name: `${fileName(session.getSnapshot().view)}.csv`, text: csvText(requestRows(simulation)) };
 }
