@@ -31,7 +31,9 @@ test.each([
 ])('the bug of %s is the line in its %s', async (name, rule, scenario, ...settings) => {
   const text = await explain({ deaf, greedy, keyless, lazy, selfish }[name], scenario, ...settings);
   const line = lines.findIndex((each) => each.endsWith(`// ${name}`)) + 1;
-  expect(text).toMatch(new RegExp(`Bug: (The modification of ${rule}|${rule}\\(.*) at changed.ts:`));
+  expect(text.replace(/\s+/g, ' ')).toMatch(
+    new RegExp(`Bug: (The modification of ${rule}|${rule}\\([^.]*) at changed.ts:`),
+  );
   expect(text).toContain(`code: ${rule} at changed.ts:${line}\n`);
 });
 
