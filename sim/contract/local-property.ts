@@ -15,18 +15,22 @@ import type { ProcessView, World } from './world.ts';
  * )
  * ```
  * @param problemOf says what is wrong with the process, or returns null. It may depend only on its arguments.
+ * @param touchedBy whether this change of a state can change any result. It saves the checks after other changes.
  */
 export function localProperty<P extends ProtocolTypes>(
   description: string,
   problemOf: (process: ProcessView<P>, world: World<P>) => Problem,
+  touchedBy?: (before: P['State'], after: P['State']) => boolean,
 ): Property<P> {
   const findViolation = (process: ProcessView<P>, world: World<P>) =>
     describeProblem(process, problemOf(process, world), 'localProperty');
   const local: LocalCheck<P> = {
     fails: (address, world) => world.alive(address) && findViolation(world.process(address), world) !== null,
+    touchedBy,
   };
   return {
     description,
+    ...(touchedBy && { touchedBy }),
     check(world) {
       const address = findFailing(local, world);
       const found = address === undefined ? null : findViolation(world.process(address), world);

@@ -142,6 +142,7 @@ class ResultTable<P extends ProtocolTypes> implements LocalResults, StateTracker
 
   /** @param isChangeable whether the step may have changed a part of the state in place. */
   onChange(address: Address, before: P['State'] | null, after: P['State'] | null, isChangeable: boolean): void {
+    if (!isChangeable && before !== null && after !== null && this.check.touchedBy?.(before, after) === false) return;
     const affected = this.check.listAffected?.(address, before, after, this.engine.world);
     if (affected === undefined || isChangeable) this.stale.add(address);
     for (const each of affected ?? this.readers[address] ?? []) this.stale.add(each);

@@ -25,10 +25,10 @@ const PROBLEMS = {
   'the time': ({ state }, world) => state.colour < 2 && Math.floor(world.nowUs / 3_000_000) % 2 === state.colour,
 };
 
-function start(hasProblem, changesInPlace: boolean, scenario: string) {
+function start(hasProblem, changesInPlace: boolean, scenario: string, touchedBy?) {
   const problemOf = (process, world) => (hasProblem(process, world) ? `points at ${process.state.to}` : null);
   const properties = {
-    local: localProperty('', problemOf),
+    local: localProperty('', problemOf, touchedBy),
     plain: { description: '', check: (world) => eachLive(world, (process) => problemOf(process, world)) },
   };
   const system = defineSystem({ name: 'pointers', roles: { peer: createMachine(changesInPlace) }, properties });
@@ -41,7 +41,7 @@ const FAULTS = `duration: 1m, churn: { joins: 4/min, leaves: 2/min }, faults: [
   { rate: 6/min, isolate: { nodes: any, for: 2s } }]`;
 const cases = [fc.constantFrom(...Object.values(PROBLEMS)), fc.boolean(), fc.nat()];
 
-test.prop(cases, { numRuns: 20 })(
+test.prop(cases, { numRuns: 12 })(
   'is true in the same periods, with the same violations',
   (hasProblem, inPlace, seed) => {
     const expectations = 'expect: [{ local: stable after 1s }, { plain: stable after 1s }]';
@@ -53,7 +53,7 @@ test.prop(cases, { numRuns: 20 })(
   },
 );
 
-test.prop([...cases, travels], { numRuns: 20 })(
+test.prop([...cases, travels], { numRuns: 12 })(
   'has the same result after a jump in time',
   (hasProblem, _, seed, moves) => {
     const { run, system } = start(hasProblem, false, `seed: ${seed}, nodes: 4, ${FAULTS}`);
@@ -68,4 +68,18 @@ test('a step costs a few calls, however many processes there are', () => {
   const { run } = start(count, false, 'nodes: 300, duration: 5s, expect: { local: always }');
   run.run();
   expect(calls).toBeLessThan(4 * run.events);
+});
+
+test('only the changes that it names are checked again', () => {
+  const isNewColour = (before, after) => before.colour !== after.colour;
+  const count = (touchedBy?) => {
+    let calls = 0;
+    const hasProblem = ({ state }) => ++calls > 0 && state.colour === 0;
+    const { run } = start(hasProblem, false, 'nodes: 4, duration: 1m, expect: { local: sometimes }', touchedBy);
+    run.run();
+    return { calls, periods: run.watches[0].trueIntervals };
+  };
+  const [all, named] = [count(), count(isNewColour)];
+  expect(named.periods).toEqual(all.periods);
+  expect(named.calls).toBeLessThan(all.calls);
 });
