@@ -19,4 +19,14 @@ export interface RunData {
   readonly fingerprint: string | null;
   /** Only in an HTML file of hosted code, which a browser cannot run. */
   readonly explanations?: readonly PreparedExplanation[];
+  /** If it is there, the page shows the runs of one of these side by side, and the user chooses which. */
+  readonly experiments?: readonly ExperimentData[];
+}
+
+/** Several runs of the scenario. */
+export interface ExperimentData {
+  /** What sets it apart from the other experiments of its page, such as `partition`. */
+  readonly label: string;
+  readonly factors: readonly string[];
+  readonly runs: readonly ({ readonly label: string } & Pick<RunData, 'seed' | 'overrides'>)[];
 }

@@ -9,6 +9,7 @@ import type { Shell } from '../shell/shell.ts';
 import { headless } from './headless.ts';
 
 export async function run(files: readonly string[], options: RunOptions, shell: Shell): Promise<ExitCode> {
+  if (options.vary !== undefined && files.length === 1) return runVaried(files[0], options, shell);
   if (files.length > 1 || options.junit !== undefined) {
     const { runAll } = await import('./run-all.ts');
     return runAll(files, options, shell);
@@ -18,4 +19,14 @@ export async function run(files: readonly string[], options: RunOptions, shell: 
   if (options.cast === undefined) return headless(source, options, shell);
   const others = headlessOptions(options).join(', ');
   throw new InputError(`--cast records the dashboard, so it cannot be used with ${others}`);
+}
+
+/** With one level of each factor, it is an ordinary run. */
+async function runVaried(file: string, options: RunOptions, shell: Shell): Promise<ExitCode> {
+  const { loadExperiment } = await import('../../loader/experiment.ts');
+  const loaded = await loadExperiment(file, options, shell);
+  if (loaded.sources.length > 1) return (await import('./side-by-side.ts')).runSideBySide(loaded, options, shell);
+  const { vary: _, ...others } = options;
+  const [source] = loaded.sources;
+  return run([source.path], { ...others, set: [...source.overrides] }, shell);
 }

@@ -2,7 +2,9 @@
  * All that the commands may ask of an extension. `extensions/index.ts` lists the extensions, and
  * each may be missing. The shell holds them, so its type is a parameter here, and not an import.
  */
+
 import type { LoaderExtensions } from '../../loader/context.ts';
+import type { LoadedExperiment } from '../../loader/experiment.ts';
 import type { Source } from '../../loader/load.ts';
 import type { LoadedRecording } from '../../loader/recording.ts';
 import type { AddCommand } from '../commands/command.ts';
@@ -31,6 +33,7 @@ export interface Extensions<Shell> extends LoaderExtensions {
   readonly web?: WithCommands<Shell> & {
     readonly loadPageWriter: Lazy<{
       writePage(run: Source, target: OutputTarget, shell: Shell): Promise<void>;
+      writeExperimentPage(experiment: LoadedExperiment, target: OutputTarget, shell: Shell): Promise<void>;
       writePageBeside(run: Source, shell: Shell): Promise<void>;
     }>;
     readonly loadServer: Lazy<{ serveShippedSite(shell: Shell): Promise<ExitCode> }>;

@@ -2,6 +2,7 @@
  * The entry of the web UI. The run is embedded in the HTML, or encoded in the URL. A standalone
  * HTML file also embeds the worker's script; the pages of a site share one.
  */
+
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import type { RunData } from '../../../player/run-data.ts';
@@ -17,6 +18,7 @@ import { decodeRun, LinkTooLargeError } from './link.ts';
 import { autoplay } from './play/autoplay.ts';
 import { applyUrlOverrides } from './play/url.ts';
 import { RemoteSession } from './remote.ts';
+import { SideBySidePage } from './side-by-side/page.tsx';
 
 const elementText = (id: string) => document.getElementById(id)?.textContent ?? null;
 
@@ -68,7 +70,11 @@ async function start(): Promise<void> {
   };
   const here = elementText('run');
   if (here !== null && !hasRunInUrl()) {
-    const session = show(applyUrlOverrides(JSON.parse(here) as RunData));
+    const embedded = JSON.parse(here) as RunData;
+    const { experiments } = embedded;
+    if (experiments !== undefined)
+      return draw(() => <SideBySidePage workerUrl={workerUrl} run={embedded} experiments={experiments} />);
+    const session = show(applyUrlOverrides(embedded));
     goToTimeInUrl(session);
     addEventListener('hashchange', () => (hasRunInUrl() ? location.reload() : goToTimeInUrl(session)));
     return;

@@ -1,6 +1,6 @@
 /** The commands that show runs in a browser. */
 import type { AddCommand, OptionsOf } from '../../../cli/commands/command.ts';
-import { SEED, SET } from '../../../cli/commands/options.ts';
+import { collect, SEED, SET } from '../../../cli/commands/options.ts';
 
 export type PageOptions = OptionsOf<typeof pageCommand>;
 export const pageCommand = (add: AddCommand) =>
@@ -15,6 +15,7 @@ export const pageCommand = (add: AddCommand) =>
     .requiredOption('--out <file>', 'the HTML file')
     .option(...SEED)
     .option(...SET)
+    .option('--vary <path=values>', 'show several runs side by side, as `run` does (repeatable)', collect)
     .option('--force', 'overwrite an existing file without asking');
 
 export type WebOptions = OptionsOf<typeof webCommand>;

@@ -20,6 +20,7 @@ import { listRuns, type SiteRun } from './contents.ts';
 import { type DocPage, docPages } from './docs.ts';
 import { famousBugs, famousPath, raftBasics, toGalleryEntry } from './gallery.ts';
 import { addNavigation, INDEX_PAGE, type ManualPart, parseIndex } from './manual.ts';
+import { loadSideBySide } from './side-by-side.ts';
 import { buildContents, runPath } from './start-page.ts';
 
 const POLICY = [
@@ -76,6 +77,7 @@ export async function siteFiles(
     loadAsset('./extensions/web/browser/textbook/main'),
   ]);
   const runs = listRuns(join(PROJECT, 'scenarios'), systems, leaveOut);
+  const five = await loadSideBySide(runs, systems);
   const [raft, bugs] = [raftBasics(), famousBugs()];
   const gallery = { raft: raft.map(toGalleryEntry), bugs: bugs.map(toGalleryEntry) };
   const docs = docPages(PROJECT);
@@ -87,6 +89,7 @@ export async function siteFiles(
     ['site.js', siteCode],
     ['index.html', cardsPage('index.html', 'See how distributed systems work', contents)],
     ...runs.map(({ name, title, run }) => [runPath(name), runPage(runPath(name), title, run)] as const),
+    ...(five === null ? [] : [['side-by-side.html', runPage('side-by-side.html', five.title, five.run)] as const]),
     ['grade.html', gradingPage(loadAssignments(undefined, {}))],
     ['textbook.js', textbookCode],
     ['textbook.html', textbookPage()],

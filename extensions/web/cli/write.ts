@@ -6,18 +6,29 @@ import { writeOutput } from '../../../cli/files/write.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { listOutsideFiles } from '../../../loader/data-files.ts';
 import { writeNew } from '../../../loader/disk/write.mjs';
+import type { LoadedExperiment } from '../../../loader/experiment.ts';
 import type { Source } from '../../../loader/load.ts';
 import { describeWriteFailure, tryOrExplain } from '../../../loader/process/errors.ts';
 import { portableJoin } from '../../../loader/process/paths.ts';
 import { resolveUserPath } from '../../../loader/process/user.ts';
 import type { LoadedRecording } from '../../../loader/recording.ts';
 import { escapeLine } from '../../../sim/base/escape.ts';
-import { renderPage } from '../page/render.ts';
+import { renderExperimentPage, renderPage } from '../page/render.ts';
 
 export async function writePage(run: Source | LoadedRecording, target: OutputTarget, shell: Shell): Promise<void> {
   const html = await renderPage(run, shell);
   writeOutput(target, html);
   announcePage(run, target.path, html, shell);
+}
+
+export async function writeExperimentPage(
+  experiment: LoadedExperiment,
+  target: OutputTarget,
+  shell: Shell,
+): Promise<void> {
+  const html = await renderExperimentPage(experiment);
+  writeOutput(target, html);
+  announcePage(experiment.sources[0], target.path, html, shell);
 }
 
 /** Names the HTML file after its scenario, with a number if another file has that name. */

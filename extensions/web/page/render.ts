@@ -1,5 +1,6 @@
 /** A run and the simulator as one HTML file. */
 
+import type { LoadedExperiment } from '../../../loader/experiment.ts';
 import type { Source } from '../../../loader/load.ts';
 import { InputError } from '../../../loader/process/errors.ts';
 import type { Pace } from '../../../loader/process/pace.ts';
@@ -8,7 +9,7 @@ import { createLesson } from '../../../player/lesson/lesson.ts';
 import { findOpening } from '../../../player/playback/first-failure.ts';
 import { Player } from '../../../player/playback/player.ts';
 import { StartupError } from '../../../player/playback/runner.ts';
-import type { RunData } from '../../../player/run-data.ts';
+import type { ExperimentData, RunData } from '../../../player/run-data.ts';
 import { listHostedCode } from '../../../sim/contract/hosting.ts';
 import { isLecture } from '../../../sim/recording/lecture.ts';
 import { checkFileSize, recordingText } from '../../../sim/recording/write.ts';
@@ -34,6 +35,24 @@ export async function renderPage(run: Run, { signal, onProgress, ...clock }: Pag
   // `replay` reads such a file too.
   if (data.recording !== null) checkFileSize(Buffer.byteLength(html));
   return html;
+}
+
+/** The browser plays the runs, so this plays none. @throws InputError if it cannot run their code. */
+export async function renderExperimentPage(experiment: LoadedExperiment): Promise<string> {
+  const { sources } = experiment;
+  const [{ title, portable, seed, overrides }] = sources;
+  if (sources.some(({ plan }) => listHostedCode(plan.system).length > 0))
+    throw new InputError('An HTML file cannot show several runs of ordinary code, which a browser cannot run.');
+  const data = runData(portable, { seed: seed ?? null, overrides, experiments: [toExperimentData('', experiment)] });
+  return renderHtmlFile(title, data, await bundle(sources.find(({ code }) => code !== null)?.code ?? null));
+}
+
+export function toExperimentData(label: string, { factors, sources }: LoadedExperiment): ExperimentData {
+  return {
+    label,
+    factors,
+    runs: sources.map((run) => ({ label: run.label, seed: run.seed ?? null, overrides: run.overrides })),
+  };
 }
 
 function explainStartup(error: unknown): never {

@@ -1,5 +1,6 @@
 /** The header: the run's title, and the menus for sharing and saving. */
 
+import { useContext } from 'react';
 import { formatClock, formatSystem, htmlFileName } from '../format.ts';
 import { site } from '../hosting.ts';
 import { isInDocument } from '../html-file.ts';
@@ -10,6 +11,7 @@ import { AuthorButton } from '../lesson/author/buttons.tsx';
 import { SubmitButton } from '../lesson/submission/button.tsx';
 import type { PlayStore } from '../play/store.ts';
 import type { RemoteSession } from '../remote.ts';
+import { BackToAllRuns } from '../side-by-side/back.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { CopyLinkButton, type SharedRun, share } from './copy-link.tsx';
 import { FileMenu } from './files.tsx';
@@ -25,6 +27,7 @@ interface HeaderProps {
 
 export function Header({ page, session, play }: HeaderProps & { readonly play: PlayStore | null }) {
   const { about, branches } = page;
+  const back = useContext(BackToAllRuns);
   const [system, title] = [formatSystem(about.system), t(about.title)];
   const isChanged = page.lecture
     ? page.lecture.part === null
@@ -33,6 +36,11 @@ export function Header({ page, session, play }: HeaderProps & { readonly play: P
   return (
     <header>
       <HomeLink />
+      {back !== null && (
+        <button type="button" onClick={back}>
+          {t('All runs')}
+        </button>
+      )}
       {!title.startsWith(`${system}:`) && <span className="system">{system}</span>}
       <span className="title">{title}</span>
       {isChanged && (

@@ -24,6 +24,9 @@ export function DemonstrationsSection({ systems }: Pick<Contents, 'systems'>) {
           );
         })}
       </ul>
+      <p className="leads">
+        <a href={siteUrl('side-by-side.html')}>{t('All five side by side: the same partition, crash or churn')}</a>
+      </p>
       <Lectures systems={systems} />
     </section>
   );

@@ -6,6 +6,7 @@
  * the request is in progress. What it returns or throws settles the caller's promise. Requests,
  * updates and results must be serializable by `postMessage`.
  */
+
 import { loadLessonDraft, pauseAndLocate, validateDraftStop, visitStop, writeLesson } from './author.ts';
 import { captureFile, captureRun } from './capture.ts';
 import { exportAnswers, exportRecording } from './downloads.ts';
@@ -15,6 +16,7 @@ import { gradeFile, readAssignments, startGrading } from './grading.ts';
 import { computeOutline } from './outline.ts';
 import { preview } from './preview.ts';
 import { act, openSession, setFilter, setRoomForPanes } from './session.ts';
+import { actSideBySide, listCommonHosts, openSideBySide } from './side-by-side.ts';
 import { solve } from './solve.ts';
 import type { WorkerState } from './state.ts';
 import { thumbnail } from './thumbnail.ts';
@@ -29,6 +31,10 @@ const HANDLERS = {
   exportAnswers,
   captureRun,
   captureFile,
+  // Several runs side by side
+  openSideBySide,
+  actSideBySide,
+  listCommonHosts,
   // Writing a lesson about that run
   pauseAndLocate,
   loadLessonDraft,

@@ -1,6 +1,8 @@
 /** All that a worker keeps between two requests. */
+
 import type { Clock } from '../../../../player/clock.ts';
 import type { Session } from '../../../../player/session.ts';
+import type { SideBySide } from '../../../../player/side-by-side/session.ts';
 import type { System } from '../../../../sim/index.ts';
 import type { GradeFile } from '../../../grading/homework/grade-file.ts';
 import type { Schema } from './editor/schema.ts';
@@ -13,6 +15,8 @@ export interface WorkerState {
   readonly clock: Clock;
   /** Null until an `open` request has succeeded. A worker opens at most one run. */
   session: Session | null;
+  /** Null until an `openSideBySide` request. */
+  sideBySide: SideBySide | null;
   /** Null without a session. */
   savedWork: SavedWork | null;
   /** Selects the events of the log and of the diagram. */
@@ -32,6 +36,7 @@ export function createWorkerState(systems: Systems, clock: Clock): WorkerState {
     systems,
     clock,
     session: null,
+    sideBySide: null,
     savedWork: null,
     filter: '',
     hasRoomForPanes: false,

@@ -1,0 +1,30 @@
+/** The site's page with the five systems side by side, and a choice of faults. */
+import { join } from 'node:path';
+import { loadExperiment } from '../../../loader/experiment.ts';
+import { PROJECT } from '../../../loader/process/installation.ts';
+import type { ExperimentData, RunData } from '../../../player/run-data.ts';
+import type { System } from '../../../sim/index.ts';
+import { toExperimentData } from '../page/render.ts';
+import type { SiteRun } from './contents.ts';
+
+const NAME = 'demo/five';
+/** Levels of its factor `fault`. The page opens with the first. */
+const FAULTS = ['partition', 'crash', 'crash-single', 'churn', 'none'];
+
+/** Null if the site lacks the scenario. */
+export async function loadSideBySide(
+  runs: readonly SiteRun[],
+  systems: ReadonlyMap<string, System>,
+): Promise<{ readonly title: string; readonly run: RunData } | null> {
+  const found = runs.find(({ name }) => name === NAME);
+  if (found === undefined) return null;
+  const context = { env: {}, systems: async () => systems };
+  const experiments: ExperimentData[] = [];
+  for (const fault of FAULTS) {
+    const vary = ['system', `fault=${fault}`];
+    experiments.push(
+      toExperimentData(fault, await loadExperiment(join(PROJECT, `scenarios/${NAME}.yaml`), { vary }, context)),
+    );
+  }
+  return { title: found.title, run: { ...found.run, experiments } };
+}

@@ -1,0 +1,112 @@
+/** Loads the runs that `run --vary` compares: one for each combination of levels. */
+import { formatNumber } from '../sim/base/format.ts';
+import { hasLedger } from '../sim/contract/ledger.ts';
+import { COMMON_PUBLICATION, COMMON_REQUEST, listCommonOperations } from '../sim/scenario/common-names.ts';
+import { Problems } from '../sim/scenario/errors/problem.ts';
+import { formatProblems } from '../sim/scenario/load.ts';
+import type { Plan } from '../sim/scenario/plan.ts';
+import { shareDefaults } from '../sim/scenario/shared-defaults.ts';
+import { asRawMap } from '../sim/scenario/syntax/raw.ts';
+import { rawValueAt, treeFromRaw } from '../sim/scenario/syntax/tree.ts';
+import { combineLevels, type Factor, GRID, type Level, parseFactor, toOverride } from '../sim/scenario/vary/factors.ts';
+import type { LoadContext } from './context.ts';
+import { chooseScenario } from './find.ts';
+import { type Edits, loadSource, type Source } from './load.ts';
+import { InputError } from './process/errors.ts';
+import { readScenario } from './read.ts';
+import { readScenarioFactors, type VaryOptions, withFactor } from './vary.ts';
+
+export interface VariedSource extends Source {
+  /** Its levels of the factors that have several. */
+  readonly label: string;
+  /** Its level of each factor, by the factor's name. */
+  readonly levels: Readonly<Record<string, string>>;
+}
+
+export interface LoadedExperiment {
+  /** The names of the factors that have several levels. */
+  readonly factors: readonly string[];
+  readonly sources: readonly VariedSource[];
+  /** Sentences that name the defaults which were derived once for all runs. */
+  readonly defaults: readonly string[];
+}
+
+/** More rows fit no screen. */
+const MAX_RUNS = 12;
+
+/** @throws InputError with what is wrong, and in which run. */
+export async function loadExperiment(
+  name: string,
+  options: Edits & VaryOptions,
+  context: LoadContext,
+): Promise<LoadedExperiment> {
+  const file = chooseScenario(name, context);
+  const factors = parseFactors(file, options, context);
+  const varied = factors.filter(({ levels }) => levels.length > 1);
+  const warned = new Set<string>();
+  const warn = (text: string) => void (warned.size < warned.add(text).size && context.warn?.(text));
+  const load = async (levels: readonly Level[], more: readonly string[] = []): Promise<VariedSource> => {
+    const label = levels.flatMap((level, index) => (varied.includes(factors[index]) ? level.label : [])).join(', ');
+    const edits = levels.flatMap((level) => level.edits);
+    // A named level has the edits of `--set` at its end.
+    const set = [...new Set([...(options.set ?? []), ...edits.map(toOverride), ...more].toReversed())].toReversed();
+    const seed = edits.some(({ path }) => path === 'seed') ? undefined : options.seed;
+    const source = await loadSource(
+      file,
+      { ...options, seed, set, isVaried: varied.length > 0 },
+      { ...context, warn },
+    ).catch((error: unknown) => {
+      throw error instanceof InputError && label !== ''
+        ? new InputError(`${error.message}\n  in the run "${label}"`)
+        : error;
+    });
+    return {
+      ...source,
+      label,
+      levels: Object.fromEntries(factors.map((factor, index) => [factor.name, levels[index].label])),
+    };
+  };
+  const combinations = combineLevels(factors);
+  const sources: VariedSource[] = [];
+  for (const levels of combinations) sources.push(await load(levels));
+  const plans = sources.map(({ plan }) => plan);
+  checkJudges(plans);
+  const { overrides, lines } = shareDefaults(plans);
+  for (const [index, more] of overrides.entries())
+    if (more.length > 0) sources[index] = await load(combinations[index], more);
+  return { factors: varied.map((factor) => factor.name), sources, defaults: lines };
+}
+
+/** In the order of a study's edits: a factor that chooses the system comes first. */
+function parseFactors(file: string, options: VaryOptions, { env }: LoadContext): readonly Factor[] {
+  const written = treeFromRaw({ vary: readScenarioFactors(readScenario(file, env, []), file, options) });
+  const problems = new Problems(file);
+  problems.root = (options.vary ?? []).reduce(withFactor, written);
+  const factors = Object.entries(asRawMap(rawValueAt(problems.root, ['vary']))).flatMap(
+    ([name, levels]) => parseFactor(name, levels, GRID, problems) ?? [],
+  );
+  if (!problems.none) throw new InputError(formatProblems(problems.sorted(), ''));
+  const count = factors.reduce((product, { levels }) => product * levels.length, 1);
+  if (count > MAX_RUNS)
+    throw new InputError(
+      `--vary: found ${formatNumber(count)} runs, expected at most ${MAX_RUNS}\n  hint: the command study runs any number, with the same options`,
+    );
+  const setsSystem = ({ levels }: Factor) => levels.some(({ edits }) => edits.some(({ path }) => path === 'system'));
+  return factors.toSorted((a, b) => Number(setsSystem(b)) - Number(setsSystem(a)));
+}
+
+/** Each judge has its own rules, so only the ledger can rate different systems. */
+function checkJudges(plans: readonly Plan[]): void {
+  if (new Set(plans.map(({ system }) => system.modification?.base ?? system.name)).size === 1) return;
+  if (plans.every(isInLedger)) return;
+  throw new InputError(
+    `--vary: each system judges its own operations by its own rules, so their shares cannot be compared\n` +
+      `  hint: use only \`${COMMON_PUBLICATION}\` and \`${COMMON_REQUEST}\`, as demo/five does; or compare hit rates with the command study`,
+  );
+}
+
+function isInLedger(plan: Plan): boolean {
+  const { system, workload, actions, faultRates } = plan;
+  const scripted = [...actions, ...faultRates].filter(({ action }) => action.kind === 'operation');
+  return hasLedger(system) && listCommonOperations(plan).length === workload.length + scripted.length;
+}

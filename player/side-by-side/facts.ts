@@ -1,0 +1,129 @@
+/** What a row says in words. Each sentence is a count or an event of that run. None ranks the runs, or speaks of other seeds. */
+import { capitalize, formatNumber } from '../../sim/base/format.ts';
+import { formatDuration, SECOND } from '../../sim/base/time.ts';
+import { OVERDUE, UNSERVED } from '../../sim/contract/engine-verdicts.ts';
+import { hasLedger } from '../../sim/contract/ledger.ts';
+import type { Plan, Simulation } from '../../sim/index.ts';
+import { findSide, type Split } from '../../sim/observers/recovery/splits.ts';
+import { CLASS_NAMES, type EndedClass, type RequestCounts } from '../../sim/report/requests.ts';
+import { findPeerRole } from '../../sim/scenario/common-names.ts';
+import { listProcesses } from './fairness.ts';
+import { formatList, formatPercent, formatTime } from './format.ts';
+import { wasOvertaken } from './strip.ts';
+import { resultAt, type TrackedRequest } from './track.ts';
+
+const OF_ENGINE: Readonly<Record<string, string>> = {
+  aborted: 'the client crashed',
+  [UNSERVED]: "the client's peer took no request",
+};
+
+const OF_LEDGER: Readonly<Record<string, string>> = {
+  denied: '"no such file" for a published file',
+  misdirected: 'it named a peer that was out of reach',
+  superseded: 'it gave an old version',
+  unpublished: 'it gave something that nobody had published',
+  gone: 'not found, and the publisher was down',
+  inconclusive: 'it admitted that its search was incomplete',
+  error: 'it reported an error',
+};
+
+/** After this long without a failure, a row says when its last one was. */
+const QUIET_US = 10 * SECOND;
+const NOTABLE_SHARE = 0.05;
+
+export function countRequests(requests: readonly TrackedRequest[], nowUs: number): RequestCounts {
+  const counts = { correct: 0, wrong: 0, noResult: 0, unfinished: 0 };
+  for (const request of requests) counts[resultAt(request, nowUs).class]++;
+  return { ...counts, total: requests.length - counts.unfinished };
+}
+
+/** A sentence for each kind of failure, the most frequent first. */
+export function describeFailures(requests: readonly TrackedRequest[], nowUs: number, plan: Plan): readonly string[] {
+  const failed = requests.filter((request) => isFailure(request, nowUs));
+  const byReason = Map.groupBy(failed, (request) => {
+    const result = resultAt(request, nowUs);
+    const reason = explainKind(result.kind, request, plan);
+    return `${CLASS_NAMES[result.class]}${reason === null ? '' : `: ${reason}`}.`;
+  });
+  return [...byReason]
+    .sort(([, a], [, b]) => b.length - a.length)
+    .map(([text, { length }]) => `${formatNumber(length)} ${text}`);
+}
+
+function explainKind(kind: string | null, { startUs, dueUs }: TrackedRequest, { system }: Plan): string | null {
+  const isByLedger = hasLedger(system);
+  if (kind === OVERDUE || (isByLedger && kind === 'late'))
+    return `no response within ${formatDuration(dueUs - startUs)}`;
+  return kind === null ? null : (OF_ENGINE[kind] ?? (isByLedger ? OF_LEDGER[kind] : undefined) ?? kind);
+}
+
+function isFailure(request: TrackedRequest, nowUs: number): boolean {
+  const name = resultAt(request, nowUs).class;
+  return name === 'wrong' || name === 'noResult';
+}
+
+/** A flaw that was there before is not the fault's. */
+export function describeEarlier(
+  requests: readonly TrackedRequest[],
+  faultUs: number,
+  nowUs: number,
+): readonly string[] {
+  if (faultUs > nowUs) return [];
+  const counts = countRequests(
+    requests.filter((each) => each.startUs < faultUs && !wasOvertaken(each, faultUs)),
+    nowUs,
+  );
+  const failures: readonly EndedClass[] = ['wrong', 'noResult'];
+  return failures
+    .filter((name) => counts[name] > 0)
+    .map((name) => `Before the fault: ${formatPercent(counts[name], counts.total)} ${CLASS_NAMES[name]}.`);
+}
+
+/** It says nothing about repairs: only about what clients got. */
+export function describeLastFailure(
+  requests: readonly TrackedRequest[],
+  faultUs: number,
+  nowUs: number,
+): readonly string[] {
+  const last = requests.findLastIndex((request) => isFailure(request, nowUs));
+  const lastUs = requests[last]?.startUs ?? -1;
+  const later = requests.slice(last + 1);
+  const openUs =
+    (later.find((request) => resultAt(request, nowUs).class === 'unfinished') ?? later.at(-1))?.startUs ?? 0;
+  if (lastUs < faultUs || openUs - lastUs < QUIET_US) return [];
+  return [`No request failed from ${formatTime((Math.floor(lastUs / SECOND) + 1) * SECOND)} on.`];
+}
+
+/** These results are correct, but do not show that the system could serve a file. */
+export function describeNotStored(requests: readonly TrackedRequest[], nowUs: number): readonly string[] {
+  const { length } = requests.filter(({ end }) => end?.isNotStored && end.us <= nowUs);
+  const isNotable = length > 0 && length >= NOTABLE_SHARE * requests.length;
+  return isNotable ? [`${formatNumber(length)} correct: "no such file", and it had not been stored.`] : [];
+}
+
+/** The kinds of servers that only one side has. */
+export function describeServers(split: Split, names: readonly string[], simulation: Simulation): readonly string[] {
+  const peerRole = findPeerRole(simulation.plan.system);
+  const byRole = Map.groupBy(
+    listProcesses(simulation).filter(({ role }) => role !== peerRole),
+    ({ role }) => role,
+  );
+  return names.flatMap((name, side) => {
+    const roles = [...byRole].filter(([, all]) => all.every(({ address }) => findSide(split, address) === side));
+    return roles.length === 0 ? [] : `Only in ${name}: ${formatList(roles.map(([role]) => role))}.`;
+  });
+}
+
+/** What sets this run's variant apart from those of the other runs of its system. */
+export function describeTraits(plan: Plan, all: readonly Plan[]): readonly string[] {
+  const others = all.filter(({ system }) => system.name === plan.system.name);
+  const own = Object.entries(plan.made?.traits ?? {}).filter(([name, value]) =>
+    others.some(({ made }) => made?.traits[name] !== value),
+  );
+  const traits = own.flatMap(([name, value]) => (value === false ? [] : value === true ? name : `${name}: ${value}`));
+  const isOtherVariant = others.some(({ variant }) => variant !== plan.variant);
+  return [
+    ...(isOtherVariant ? [capitalize(plan.system.variants[plan.variant].description)] : []),
+    ...(traits.length > 0 ? [`Traits that differ: ${traits.join(', ')}.`] : []),
+  ].filter((text) => text !== '');
+}

@@ -1,0 +1,106 @@
+/** What has happened to a run, in terms of hosts, which are the same in all systems. */
+import { formatNumber } from '../../sim/base/format.ts';
+import { BY_CHURN } from '../../sim/engine/observer.ts';
+import type { Simulation } from '../../sim/index.ts';
+import type { Firing } from '../../sim/observers/recovery/fault-log.ts';
+import type { Split } from '../../sim/observers/recovery/splits.ts';
+import { nameSide } from '../../sim/report/sides.ts';
+import type { TimeWindow } from '../../sim/scenario/plan.ts';
+import { listHostsBySide, listProcesses } from './fairness.ts';
+import { formatList, formatTime } from './format.ts';
+import type { Track } from './track.ts';
+
+export interface Faults {
+  /** From the start of the first until the end of the last. Both are Infinity without a fault. */
+  readonly window: TimeWindow;
+  /** A name for that time. */
+  readonly noun: '' | 'host down' | 'partition' | 'churn' | 'faults';
+  readonly sentences: readonly string[];
+  /** What ran on each host that has crashed. */
+  readonly victims: readonly string[];
+}
+
+const MAX_SENTENCES = 3;
+
+export function readFaults(track: Track, step: number, nowUs: number): Faults {
+  const { simulation } = track;
+  const all = track.listFirings(nowUs);
+  const split = track.readings[step]?.split;
+  const [churn, others] = [all.filter(isChurn), all.filter((firing) => !isChurn(firing))];
+  const endUs = ({ ended }: Firing) => (ended !== null && ended.us <= nowUs ? ended.us : Infinity);
+  const churnUs =
+    churn.length === 0 ? [] : [Math.min(churn[0].began.us, ...simulation.plan.churn.map(({ fromUs }) => fromUs))];
+  const shown = others.slice(0, others.length > MAX_SENTENCES ? MAX_SENTENCES - 1 : MAX_SENTENCES);
+  const nouns = new Set(all.map((firing) => nameFault(firing, split)));
+  return {
+    window: {
+      fromUs: Math.min(others[0]?.began.us ?? Infinity, ...churnUs),
+      untilUs:
+        churn.length > 0 || all.length === 0 ? Infinity : others.reduce((us, each) => Math.max(us, endUs(each)), 0),
+    },
+    noun: nouns.size > 1 ? 'faults' : ([...nouns][0] ?? ''),
+    sentences: [
+      ...churnUs.map(
+        (us) => `Since ${formatTime(us)}, peers come and go (churn). Changes so far: ${formatNumber(churn.length)}.`,
+      ),
+      ...shown.flatMap((firing) => describeFault(firing, endUs(firing), split, simulation)),
+      ...(others.length > shown.length ? [`Further faults: ${formatNumber(others.length - shown.length)}.`] : []),
+    ],
+    victims: shown.filter(({ kind }) => kind === 'crashHost').flatMap((firing) => describeVictims(firing, simulation)),
+  };
+}
+
+const isChurn = ({ fault }: Firing) => fault === BY_CHURN;
+const begins = (firing: Firing, split: Split | undefined): split is Split =>
+  firing.isOfNetwork && split?.sinceUs === firing.began.us;
+
+function nameFault(firing: Firing, split: Split | undefined): Faults['noun'] {
+  if (isChurn(firing)) return 'churn';
+  if (firing.kind === 'crashHost') return 'host down';
+  return begins(firing, split) ? 'partition' : 'faults';
+}
+
+function describeFault(
+  firing: Firing,
+  endUs: number,
+  split: Split | undefined,
+  simulation: Simulation,
+): readonly string[] {
+  const [from, until] = [formatTime(firing.began.us), endUs < Infinity ? formatTime(endUs) : null];
+  if (begins(firing, split) && split.sides.length === 2 && !split.oneWay) {
+    const hosts = listHostsBySide(split, simulation);
+    const [a, b] = nameSides(hosts).map(
+      (name, side) => `${name} (${hosts[side].length === 1 ? hosts[side][0] : `${hosts[side].length} hosts`})`,
+    );
+    return [
+      until === null
+        ? `Since ${from}, a partition separates ${a} from ${b}.`
+        : `From ${from} to ${until}, a partition separated ${a} from ${b}.`,
+    ];
+  }
+  const end = until === null ? [] : [`That ended at ${until}.`];
+  if (firing.kind !== 'crashHost') return [`At ${from}: ${simulation.faults[firing.fault].label}.`, ...end];
+  const hosts = [...new Set(firing.targets.map((address) => simulation.world.process(address).host))].sort();
+  const all = new Set(listProcesses(simulation).map(({ host }) => host)).size;
+  return [`At ${from}, ${hosts.length} of ${all} hosts crashed: ${formatList(hosts)}.`, ...end];
+}
+
+function describeVictims({ targets }: Firing, { world }: Simulation): readonly string[] {
+  const byHost = Map.groupBy(
+    targets.map((address) => world.process(address)),
+    ({ host }) => host,
+  );
+  // A process without a host of its own is named in the sentence about the fault.
+  const shared = [...byHost].filter(([host, processes]) => processes.some(({ name }) => name !== host));
+  return shared
+    .slice(0, MAX_SENTENCES)
+    .map(([host, processes]) => `Ran on ${host}: ${formatList(processes.map(({ name }) => name))}.`);
+}
+
+/** The hosts west-1 and west-2 are "west". Otherwise the sides have the letters that the pictures give them. */
+export function nameSides(hostsBySide: readonly (readonly string[])[]): readonly string[] {
+  const names = hostsBySide.map((hosts) => [...new Set(hosts.map((host) => /^(\p{L}{3,5})-\d+$/u.exec(host)?.[1]))]);
+  const isNamed =
+    names.every((own) => own.length === 1 && own[0] !== undefined) && new Set(names.flat()).size === names.length;
+  return names.map(([name], side) => (isNamed ? String(name) : `side ${nameSide(side)}`));
+}

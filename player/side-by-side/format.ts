@@ -1,0 +1,32 @@
+/** Times, shares and lists, short enough for a row. */
+import { formatNumber } from '../../sim/base/format.ts';
+import { SECOND } from '../../sim/base/time.ts';
+
+const MAX_LISTED = 5;
+
+/** `1:30`, `0:02.4`, `1:00:00`. */
+export function formatTime(us: number): string {
+  const seconds = Math.floor(us / SECOND);
+  const two = (value: number) => String(value % 60).padStart(2, '0');
+  const minutes = Math.floor(seconds / 60);
+  const tenths = Math.floor((us % SECOND) / (SECOND / 10));
+  const whole =
+    minutes < 60 ? `${minutes}:${two(seconds)}` : `${Math.floor(minutes / 60)}:${two(minutes)}:${two(seconds)}`;
+  return tenths === 0 ? whole : `${whole}.${tenths}`;
+}
+
+/** Rounding never hides a failure. A dash stands for no requests. */
+export function formatPercent(count: number, total: number): string {
+  if (total === 0) return '–';
+  const percent = Math.round((100 * count) / total);
+  if (percent === 0 && count > 0) return '<1%';
+  return percent === 100 && count < total ? '>99%' : `${percent}%`;
+}
+
+export function formatList(names: readonly string[]): string {
+  const shown =
+    names.length > MAX_LISTED
+      ? [...names.slice(0, MAX_LISTED - 1), `+${formatNumber(names.length - MAX_LISTED + 1)}`]
+      : names;
+  return shown.join(', ');
+}

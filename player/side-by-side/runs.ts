@@ -1,0 +1,129 @@
+/**
+ * Several runs of one scenario, which advance together in steps of virtual time. What is shown of them is
+ * always a step, so that all rows are of the same moment.
+ */
+import { maxOf } from '../../sim/base/collections.ts';
+import type { Action, Plan } from '../../sim/index.ts';
+import { actionLabel, toScriptEntry } from '../../sim/scenario/label.ts';
+import type { TimedInjection } from '../playback/timeline.ts';
+import { Fairness } from './fairness.ts';
+import { Track } from './track.ts';
+
+export interface VariedRun {
+  /** Its levels of the factors that vary: `gossip`, `20s`. */
+  readonly label: string;
+  readonly plan: Plan;
+  /** Virtual time to stop at. */
+  readonly limitUs: number;
+}
+
+export interface Experiment {
+  /** That of the scenario. */
+  readonly title: string;
+  /** The names of the factors that have several levels. */
+  readonly factors: readonly string[];
+  readonly runs: readonly VariedRun[];
+}
+
+/** Wraps the work on one run, so that an error can name it. */
+export type Attempt = <T>(run: number, work: () => T) => T;
+
+const MAX_STEPS = 1000;
+
+/** The smallest of 1, 2, 5, 10, 20, … microseconds that is not less. */
+function roundUpStepUs(leastUs: number): number {
+  for (let us = 1; ; us *= 10) for (const factor of [1, 2, 5]) if (us * factor >= leastUs) return us * factor;
+}
+
+export class Runs {
+  readonly experiment: Experiment;
+  readonly endUs: number;
+  readonly stepUs: number;
+  /** The last step that all runs have reached; −1 before the first. */
+  ready = -1;
+  /** What the user has done to all runs, in the order of time. */
+  injections: readonly TimedInjection[] = [];
+  /** The latest injection, if it has changed nothing in any run. It is then not among `injections`. */
+  needless: TimedInjection | null = null;
+  /** One for each run, as soon as `ready` is 0. */
+  tracks: Track[] = [];
+  private fairness: Fairness | null = null;
+  private readonly attempt: Attempt;
+
+  constructor(experiment: Experiment, attempt: Attempt = (_, work) => work()) {
+    this.experiment = experiment;
+    this.attempt = attempt;
+    this.endUs = maxOf(experiment.runs.map(({ limitUs }) => limitUs));
+    this.stepUs = roundUpStepUs(this.endUs / MAX_STEPS);
+  }
+
+  get differsFromUs(): Fairness['differsFromUs'] {
+    return this.fairness?.differsFromUs ?? {};
+  }
+
+  /** The last step at or before that time. The end is always a step. */
+  stepAt(timeUs: number): number {
+    return timeUs >= this.endUs ? Math.ceil(this.endUs / this.stepUs) : Math.floor(Math.max(0, timeUs) / this.stepUs);
+  }
+
+  timeOf(step: number): number {
+    return Math.min(this.endUs, step * this.stepUs);
+  }
+
+  /** Simulates until all runs have reached this step. @returns false if the time was up before. */
+  advance(step: number, isTimeUp: () => boolean = () => false): boolean {
+    while (this.ready < step) {
+      const timeUs = this.timeOf(this.ready + 1);
+      for (const [index, { plan, limitUs }] of this.experiment.runs.entries()) {
+        if (this.tracks[index]?.readings.length > this.ready + 1) continue;
+        this.tracks[index] ??= this.attempt(index, () => new Track(plan, limitUs));
+        if (!this.attempt(index, () => this.tracks[index].advance(timeUs, isTimeUp)) || isTimeUp()) return false;
+      }
+      this.ready++;
+      for (const injection of this.injections) if (injection.timeUs === timeUs) this.carryOut(injection);
+      this.fairness ??= new Fairness(this.tracks);
+      this.fairness.update(timeUs);
+    }
+    return true;
+  }
+
+  /** As in one run, later injections are dropped. Runs that are beyond this step begin again. */
+  inject(action: Action, step: number): void {
+    const timeUs = this.timeOf(step);
+    const injection = { action, label: actionLabel(action), entry: toScriptEntry(action), timeUs };
+    this.injections = [...this.injections.filter((each) => each.timeUs <= timeUs), injection];
+    this.needless = null;
+    if (this.ready !== step || this.tracks.some(({ readings }) => readings.length > step + 1)) this.restart();
+    else {
+      this.carryOut(injection);
+      this.fairness?.update(timeUs);
+    }
+  }
+
+  /** Back to the runs as they are written. */
+  reset(): void {
+    if (this.injections.length === 0) return;
+    this.injections = [];
+    this.restart();
+  }
+
+  /** The plan of one run with the user's injections, for a session of its own. */
+  planOf(run: number): Plan {
+    const { plan } = this.experiment.runs[run];
+    const injected = this.tracks[run]?.simulation.injections ?? [];
+    return injected.length === 0 ? plan : { ...plan, actions: [...plan.actions, ...injected] };
+  }
+
+  private carryOut(injection: TimedInjection): void {
+    const changes = this.tracks.map((track, index) => this.attempt(index, () => track.inject(injection)));
+    if (changes.includes(true)) return;
+    this.injections = this.injections.filter((each) => each !== injection);
+    this.needless = injection;
+  }
+
+  private restart(): void {
+    this.ready = -1;
+    this.tracks = [];
+    this.fairness = null;
+  }
+}

@@ -1,0 +1,119 @@
+/**
+ * One of several runs, and what it has shown so far. The run only moves forward. Each request is kept with
+ * the times of its start and its end, so any earlier moment can be shown without simulating it again.
+ */
+
+import { OVERDUE } from '../../sim/contract/engine-verdicts.ts';
+import { NOT_STORED } from '../../sim/contract/ledger.ts';
+import type { Address, OperationId } from '../../sim/contract/protocol-types.ts';
+import type { OperationRecord } from '../../sim/contract/world.ts';
+import { endsFaults } from '../../sim/faults/kinds.ts';
+import { type Plan, Simulation } from '../../sim/index.ts';
+import type { Firing } from '../../sim/observers/recovery/fault-log.ts';
+import type { Split } from '../../sim/observers/recovery/splits.ts';
+import { type RequestCounts, type Result, resultOf, UNSERVED_RESULT } from '../../sim/report/requests.ts';
+import { scoreSides } from '../../sim/report/sides.ts';
+import { overdueAfterUs } from '../../sim/scenario/deadlines.ts';
+import type { TimedInjection } from '../playback/timeline.ts';
+
+export interface TrackedRequest {
+  readonly startUs: number;
+  /** Null if no process had such clients. */
+  readonly client: Address | null;
+  /** What it asks for: a file of the ledger, or else the operation. Undefined if no process accepted it. */
+  readonly subject: unknown;
+  /** If it is still pending after this time, it has no result. */
+  readonly dueUs: number;
+  /** Null while it is pending. */
+  end: { readonly us: number; readonly result: Result; readonly isNotStored: boolean } | null;
+}
+
+/** The latest split of the network at some moment, with the results of its sides up to then. */
+export interface SplitReading {
+  readonly split: Split;
+  readonly scores: readonly RequestCounts[];
+}
+
+/** Events between two readings of the clock. They are few, because events can become slow at any time. */
+const SLICE = 32;
+const UNFINISHED: Result = { class: 'unfinished', kind: null };
+const OVERDUE_RESULT: Result = { class: 'noResult', kind: OVERDUE };
+
+/** What a report at that time says of the request. */
+export function resultAt({ end, dueUs }: TrackedRequest, nowUs: number): Result {
+  if (end !== null && end.us <= nowUs) return end.result;
+  return nowUs > dueUs ? OVERDUE_RESULT : UNFINISHED;
+}
+
+export class Track {
+  readonly simulation: Simulation;
+  /** In the order of their starts. */
+  readonly requests: TrackedRequest[] = [];
+  /** One for each step that the run has passed; null before the first split. */
+  readonly readings: (SplitReading | null)[] = [];
+  private readonly limitUs: number;
+  private readonly pending = new Map<OperationId, TrackedRequest>();
+  /** How many of the run's unserved requests are among `requests`. */
+  private unserved = 0;
+
+  constructor(plan: Plan, limitUs: number) {
+    const began = (record: OperationRecord) => this.onBegan(record);
+    const ended = (record: OperationRecord) => this.onEnded(record);
+    this.simulation = new Simulation(plan, { observer: { isMuted: true, began, ended } });
+    this.limitUs = limitUs;
+  }
+
+  /** Runs to the time of the next step. @returns false if the time was up before. */
+  advance(timeUs: number, isTimeUp: () => boolean): boolean {
+    while (this.simulation.runUntil(Math.min(timeUs, this.limitUs), SLICE) >= SLICE) if (isTimeUp()) return false;
+    this.readings.push(this.read());
+    return true;
+  }
+
+  /** Carries out the action at the last step. @returns whether it has changed anything. */
+  inject({ action, label }: TimedInjection): boolean {
+    if (this.simulation.breakdown !== null) return false;
+    const { changed, lasts } = this.simulation.inject(action, label);
+    this.readings[this.readings.length - 1] = this.read();
+    return changed > 0 || lasts;
+  }
+
+  /** The faults and the changes by churn up to that time, without the actions that end a fault. */
+  listFirings(untilUs: number): readonly Firing[] {
+    return this.simulation.observers.faultLog.firings.filter(
+      ({ kind, began }) => began.us <= untilUs && !endsFaults(kind),
+    );
+  }
+
+  private read(): SplitReading | null {
+    this.addUnserved();
+    const split = this.simulation.splits.at(-1);
+    return split === undefined ? null : { split, scores: scoreSides(split, this.simulation) };
+  }
+
+  private onBegan({ id, issuer, operation, startUs }: OperationRecord): void {
+    const { simulation } = this;
+    this.addUnserved();
+    const dueUs = startUs + overdueAfterUs(simulation.plan, operation.kind);
+    const request = { startUs, client: issuer, subject: simulation.findFile(id) ?? operation, dueUs, end: null };
+    this.requests.push(request);
+    this.pending.set(id, request);
+  }
+
+  private onEnded(record: OperationRecord): void {
+    const request = this.pending.get(record.id);
+    if (request === undefined) return;
+    this.pending.delete(record.id);
+    const isNotStored = record.judgement?.why === NOT_STORED;
+    request.end = { us: this.simulation.nowUs, result: resultOf(record, this.simulation), isNotStored };
+  }
+
+  private addUnserved(): void {
+    const all = this.simulation.unservedRequests;
+    for (; this.unserved < all.length; this.unserved++) {
+      const { atUs, process } = all[this.unserved];
+      const end = { us: atUs, result: UNSERVED_RESULT, isNotStored: false };
+      this.requests.push({ startUs: atUs, client: process, subject: undefined, dueUs: atUs, end });
+    }
+  }
+}

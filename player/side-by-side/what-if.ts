@@ -1,0 +1,40 @@
+/** A fault in all runs at once. It names hosts, because only they are the same in all systems. */
+import type { Action, Simulation } from '../../sim/index.ts';
+import { listProcesses } from './fairness.ts';
+
+export const HOST_FAULTS = ['crash', 'restart', 'partition', 'heal'] as const;
+export type HostFault = (typeof HOST_FAULTS)[number];
+
+export interface HostRow {
+  readonly host: string;
+  /** The processes that are there in all runs. */
+  readonly common: readonly string[];
+  /** The others, for each run. */
+  readonly own: readonly (readonly string[])[];
+}
+
+/** The hosts that all runs have. */
+export function listHosts(simulations: readonly Simulation[]): readonly HostRow[] {
+  const byRun = simulations.map((simulation) => Map.groupBy(listProcesses(simulation), ({ host }) => host));
+  return [...byRun[0].keys()].flatMap((host) => {
+    const names = byRun.map((hosts) => hosts.get(host)?.map(({ name }) => name) ?? []);
+    if (names.some(({ length }) => length === 0)) return [];
+    const common = names[0].filter((name) => names.every((own) => own.includes(name)));
+    return { host, common, own: names.map((own) => own.filter((name) => !common.includes(name))) };
+  });
+}
+
+/** A partition separates these hosts from all others. */
+export function toHostAction(fault: HostFault, hosts: readonly string[]): Action {
+  const who = hosts.map((name) => ({ kind: 'name', name }) as const);
+  switch (fault) {
+    case 'crash':
+      return { kind: 'crashHost', who, restartAfterUs: null };
+    case 'restart':
+      return { kind: 'restartHost', who };
+    case 'partition':
+      return { kind: 'partition', sides: [[{ kind: 'rest' }], who], oneWay: false, answers: false, forUs: null };
+    case 'heal':
+      return { kind: 'heal' };
+  }
+}

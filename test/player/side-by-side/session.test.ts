@@ -1,0 +1,80 @@
+import { expect, test } from 'vitest';
+import { SideBySide, type SideBySideAction } from '../../../player/side-by-side/session.ts';
+import { SECOND } from '../../../sim/base/time.ts';
+import { Simulation } from '../../../sim/index.ts';
+import { TestClock } from '../../support/ui/clock.ts';
+import { createExperiment } from './experiments.ts';
+
+const experiment = createExperiment({ chord: [], gossip: ['system=gossip'] });
+
+function open() {
+  const clock = new TestClock();
+  const fail = (error: unknown) => {
+    throw error;
+  };
+  const session = new SideBySide({ experiment, clock, playing: false, changed: () => {}, fail });
+  const act = (...actions: readonly SideBySideAction[]) => {
+    for (const action of actions) {
+      session.act(action);
+      clock.passUntil(() => !session.read(35).isSeeking);
+    }
+    return session.read(35);
+  };
+  const listFingerprints = () => session.runs.tracks.map(({ simulation }) => simulation.fingerprint);
+  return { clock, session, act, listFingerprints };
+}
+
+const goTo = (seconds: number) => ({ kind: 'goTo', timeUs: seconds * SECOND }) as const;
+const CRASH = { kind: 'whatIf', fault: 'crash', hosts: ['west-1'] } as const;
+
+test('all runs play on one clock, from their first requests to their end', () => {
+  const { clock, session, act } = open();
+  expect(act({ kind: 'skip', us: 0 }).board?.nowUs).toBe(4 * SECOND);
+  act({ kind: 'play' });
+  clock.pass(2100);
+  expect(session.runs.tracks.map(({ simulation }) => Math.floor(simulation.nowUs / SECOND))).toEqual([6, 6]);
+  act({ kind: 'fullSpeed' });
+  clock.passUntil(() => clock.isIdle);
+  expect(session.read(35)).toMatchObject({ isPlaying: false, board: { nowUs: 33 * SECOND } });
+});
+
+test('on the way to the end, an action returns after a slice, and a pause stays there', () => {
+  const { clock, session } = open();
+  clock.costMs = 1;
+  session.act(goTo(Infinity));
+  expect(session.read(35).isSeeking).toBe(true);
+  session.act({ kind: 'pause' });
+  clock.passUntil(() => clock.isIdle);
+  expect(session.read(35).board?.nowUs).toBeLessThan(5 * SECOND);
+});
+
+test('a fault gives the same runs, whether or not the user had looked ahead', () => {
+  const [direct, returned] = [open(), open()];
+  const { board } = direct.act(goTo(15), CRASH, goTo(Infinity));
+  expect(returned.act(goTo(Infinity), goTo(15), CRASH, goTo(Infinity)).board).toEqual(board);
+  expect(returned.listFingerprints()).toEqual(direct.listFingerprints());
+  expect(board).toMatchObject({
+    faults: ['At 0:15, 1 of 4 hosts crashed: west-1.'],
+    period: 'Requests from 0:15 to 0:30',
+  });
+});
+
+test('an opened run has the faults of the user, and undo takes them back', () => {
+  const { session, act, listFingerprints } = open();
+  const playAlone = (run: number) => {
+    const simulation = new Simulation(session.runs.planOf(run));
+    simulation.run();
+    return simulation.fingerprint;
+  };
+  const untouched = [0, 1].map(playAlone);
+  act(goTo(15), { kind: 'whatIf', fault: 'partition', hosts: ['east-1'] }, goTo(Infinity));
+  expect([0, 1].map(playAlone)).toEqual(listFingerprints());
+  expect(listFingerprints()).not.toEqual(untouched);
+  act({ kind: 'undo' });
+  expect(listFingerprints()).toEqual(untouched);
+});
+
+test('an action that changes nothing says so, and does not count as a fault', () => {
+  const { notice, hasInjections } = open().act(goTo(15), { kind: 'whatIf', fault: 'heal', hosts: [] });
+  expect([notice, hasInjections]).toEqual(['Nothing changed: heal.', false]);
+});

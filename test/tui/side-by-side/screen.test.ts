@@ -1,0 +1,84 @@
+import { stripVTControlCharacters } from 'node:util';
+import { renderToString } from 'ink';
+import { createElement } from 'react';
+import { expect, test } from 'vitest';
+import { SECOND } from '../../../sim/base/time.ts';
+import { renderFrame } from '../../../tui/frame.tsx';
+import { SideBySideControls } from '../../../tui/side-by-side/controls.ts';
+import { SideBySideScreen } from '../../../tui/side-by-side/screen.tsx';
+import { createExperiment, PARTITION } from '../../player/side-by-side/experiments.ts';
+import { TestClock } from '../../support/ui/clock.ts';
+
+const experiment = createExperiment({ chord: [PARTITION], gossip: ['system=gossip', PARTITION] });
+
+function open(size = { columns: 80, rows: 24 }, ascii = false) {
+  const clock = new TestClock();
+  const fail = (error: unknown) => {
+    throw error;
+  };
+  const settings = {
+    size,
+    ascii,
+    colours: 'none',
+    large: false,
+    main: 'picture',
+    playing: false,
+    atUs: 20 * SECOND,
+  } as const;
+  const controls = new SideBySideControls({ ...settings, experiment, clock, changed: () => {}, quit: () => {}, fail });
+  const press = (...keys: readonly string[]) => {
+    clock.pass(500);
+    for (const key of keys) {
+      controls.press(key);
+      clock.pass(500);
+    }
+    let rows: readonly string[] = [];
+    const onFrame = (frame: readonly string[]) => {
+      rows = frame;
+    };
+    if (controls.opened === null) renderToString(createElement(SideBySideScreen, { controls, onFrame }));
+    else onFrame(renderFrame(controls.opened));
+    return stripVTControlCharacters(rows.join('\n'));
+  };
+  return { controls, press };
+}
+
+test.each([
+  [80, 24],
+  [120, 40],
+  [60, 14],
+])('at %i×%i, each side of each run has its shares and its number of requests', (columns, rows) => {
+  const { controls, press } = open({ columns, rows });
+  const frame = press();
+  const strips = controls.read().board?.rows.flatMap((row) => row.strips) ?? [];
+  const shown = [...frame.matchAll(/(west|east) .*% +(\d+)$/gm)].map(([, side, total]) => [side, Number(total)]);
+  expect(shown).toEqual(strips.map(({ side, counts }) => [side, counts.total]));
+  expect(shown).toHaveLength(4);
+  expect(frame).toContain('Requests from 0:12 to 0:20');
+});
+
+test('with --ascii, the frame has no other characters', () => {
+  expect(open(undefined, true).press()).toMatch(/^[\n -~]*$/s);
+});
+
+test('Enter opens the selected run with the same counts, and Esc returns to all at its time', () => {
+  const { controls, press } = open();
+  press('down');
+  const { wrong } = controls.read().board?.rows[1].measured ?? {};
+  const dashboard = press('enter');
+  expect(dashboard).toMatch(new RegExp(`gossip \\(hardened\\)[^]*\\b${wrong} wrong[^]*esc all runs`));
+  expect(press('g', ...'25s', 'enter', 'escape')).toMatch(/paused .*0:25\.0.*▸gossip/s);
+});
+
+test('x crashes a host in all runs, and t takes that back', () => {
+  const { press } = open();
+  expect(press('0', 'g', ...'0:08', 'enter', 'x')).toMatch(/in all runs at 0:08.*west-2 +ben/s);
+  expect(press('down', 'c', 'right').match(/Ran on west-2: ben/g)).toHaveLength(2);
+  expect(press('t')).toContain('No fault so far.');
+});
+
+test('rows that do not fit scroll with the selection, and the screen says so', () => {
+  const { press } = open({ columns: 80, rows: 9 });
+  expect(press()).toMatch(/▸chord.*1 more/s);
+  expect(press('down')).toMatch(/▸gossip.*1 more/s);
+});

@@ -1,0 +1,164 @@
+/** The board of several runs as lines of text, for the dashboard and for the table that the command prints. */
+import type { Board, BoardRow, Strip } from '../../player/side-by-side/board.ts';
+import { formatPercent, formatTime } from '../../player/side-by-side/format.ts';
+import { type Mark, markCell } from '../../player/side-by-side/strip.ts';
+import { maxOf } from '../../sim/base/collections.ts';
+import { formatNumber } from '../../sim/base/format.ts';
+import { CLASS_NAMES, ENDED_CLASSES } from '../../sim/report/requests.ts';
+import { accent, type Line, muted, plain, strong, styled, warn, wrapSpans } from '../screen/spans.ts';
+import { ACCENT, BAD, bold, GOOD, MUTED, PLAIN, type Span, STRONG, WARN } from '../screen/style.ts';
+import { pad, widthOf, wrap } from '../screen/width.ts';
+
+/** A label, with the cursor before it. Longer ones are cut. */
+const LABEL_COLUMNS = { least: 11, most: 22 };
+const SIDE_COLUMNS = 6;
+const STYLES = { correct: GOOD, wrong: bold(BAD), noResult: bold(WARN) };
+const WIDTHS = { correct: 7, wrong: 6, noResult: 10, total: 5 };
+const SHARE_COLUMNS = Object.values(WIDTHS).reduce((a, b) => a + b);
+/** From this share on, the ring of "no result" is a capital. */
+const MANY = 1 / 3;
+
+function measureLabels(labels: readonly string[]): number {
+  return Math.min(LABEL_COLUMNS.most, Math.max(LABEL_COLUMNS.least, 2 + maxOf(labels.map(widthOf))));
+}
+
+/** How many cells a strip may have, with its borders. */
+export function countCells(labels: readonly string[], columns: number): number {
+  return Math.max(8, columns - measureLabels(labels) - SIDE_COLUMNS - SHARE_COLUMNS);
+}
+
+export class BoardLines {
+  private readonly board: Board;
+  private readonly columns: number;
+  private readonly labelColumns: number;
+  /** Up to the strips. */
+  private readonly indent: number;
+  private readonly stripColumns: number;
+
+  constructor(board: Board, columns: number) {
+    this.board = board;
+    this.columns = columns;
+    this.labelColumns = measureLabels(board.rows.map(({ label }) => label));
+    this.stripColumns = board.phases.reduce((sum, { cells }) => sum + cells + 1, -1);
+    this.indent = this.labelColumns + SIDE_COLUMNS;
+  }
+
+  /** What has happened, whether the comparison is fair, and the heads of the columns. */
+  drawHead(): readonly Line[] {
+    const { faults, conditions, isFair, phases, period, isJudged } = this.board;
+    const sentences = (texts: readonly string[], paint: (text: string) => Span) =>
+      wrap(texts.join(' '), this.columns - 1).map((line) => [plain(' '), paint(line)]);
+    const names = this.joinPhases((index) => [muted(pad(phases[index].name, phases[index].cells))]);
+    const heads = ENDED_CLASSES.map((name) =>
+      styled(pad(name === 'correct' && !isJudged ? 'ended' : CLASS_NAMES[name], WIDTHS[name], 'right'), STYLES[name]),
+    );
+    const margin = plain(' '.repeat(this.indent));
+    return [
+      ...sentences(faults, strong),
+      ...sentences(conditions, isFair ? muted : warn),
+      [margin, muted(this.drawRuler()), plain(pad(period, SHARE_COLUMNS, 'right'))],
+      [margin, ...names, ...heads, muted(pad('of', WIDTHS.total, 'right'))],
+    ];
+  }
+
+  /** The start of each phase that has room for it, and the end. */
+  private drawRuler(): string {
+    const { phases } = this.board;
+    const starts = phases
+      .map(({ fromUs, cells }) => (cells >= formatTime(fromUs).length ? formatTime(fromUs) : '').padEnd(cells))
+      .join(' ');
+    const end = ` ${formatTime(phases[phases.length - 1].untilUs)}`;
+    const hasRoom = starts.trimEnd().length + end.length <= this.stripColumns;
+    return hasRoom ? starts.slice(0, this.stripColumns - end.length) + end : starts;
+  }
+
+  /** @param rows the most that it may take. It takes at least one for each strip. */
+  drawRow(row: BoardRow, isSelected: boolean, rows = Infinity): readonly Line[] {
+    const { labelColumns } = this;
+    const label = [
+      accent(isSelected ? '▸' : ' '),
+      styled(pad(row.label, labelColumns - 1), isSelected ? bold(ACCENT) : STRONG),
+    ];
+    const variant = [muted(pad(` ${row.variant}`, labelColumns))];
+    const blank = [plain(' '.repeat(labelColumns))];
+    const strips = row.strips.map((strip, index) => [...([label, variant][index] ?? blank), ...this.drawStrip(strip)]);
+    // Below several strips, the column of the labels is free.
+    const [first, rest] = strips.length === 1 ? [variant, blank] : [[plain('   ')], [plain('   ')]];
+    const facts = selectFacts(row.facts, this.columns - widthOf(first[0][0]), rows - strips.length);
+    const below = facts.length === 0 && strips.length === 1 && rows > 1 ? [''] : facts;
+    return [...strips, ...below.map((text, index) => [...(index === 0 ? first : rest), plain(text)])];
+  }
+
+  private drawStrip({ side, cells, counts }: Strip): Line {
+    const shares = ENDED_CLASSES.map((name) =>
+      styled(
+        pad(formatPercent(counts[name], counts.total), WIDTHS[name], 'right'),
+        counts[name] > 0 ? STYLES[name] : MUTED,
+      ),
+    );
+    return [
+      plain(pad(side.replace('side ', ''), SIDE_COLUMNS)),
+      ...this.joinPhases((index) => cells[index].map((cell) => drawMark(markCell(cell)))),
+      ...shares,
+      muted(pad(formatTotal(counts.total), WIDTHS.total, 'right')),
+    ];
+  }
+
+  private joinPhases(draw: (index: number) => Line): Line {
+    return this.board.phases.flatMap((_, index) => [...(index > 0 ? [styled('│', PLAIN)] : []), ...draw(index)]);
+  }
+
+  drawLegend(): readonly Line[] {
+    const { meanings, rows, isJudged } = this.board;
+    const kinds = new Set(
+      rows.flatMap(({ strips }) => strips.flatMap(({ cells }) => cells.flat().map((cell) => markCell(cell).kind))),
+    );
+    const wrong = [styled('▂▄█ wrong', STYLES.wrong), muted(`: ${meanings.wrong}`)];
+    const none = [styled('o O no result', STYLES.noResult), muted(`: ${meanings.noResult}`)];
+    const correct = [styled('   ·', GOOD), muted(isJudged ? ' all correct' : ' all ended')];
+    const both = kinds.has('both') ? [styled('  Ø', STYLES.wrong), muted(' some wrong too')] : [];
+    const open = kinds.has('open') ? [muted('   … waiting')] : [];
+    return [
+      [...wrong, ...correct, ...open],
+      [...none, ...both],
+    ]
+      .flatMap((line) => wrapSpans(line, this.columns - 1))
+      .map((line) => [plain(' '), ...line]);
+  }
+}
+
+/** Solid bars for wrong results, and hollow rings for none: they differ from afar, and without colours. */
+function drawMark({ kind, share }: Mark): Span {
+  switch (kind) {
+    case 'empty':
+      return plain(' ');
+    case 'open':
+      return muted('…');
+    case 'correct':
+      return styled('·', GOOD);
+    case 'wrong':
+      return styled('▂▄▆█'[Math.ceil(share * 4) - 1], BAD);
+    case 'noResult':
+      return styled(share < MANY ? 'o' : 'O', STYLES.noResult);
+    case 'both':
+      return styled('Ø', STYLES.wrong);
+  }
+}
+
+/** At most four characters. */
+function formatTotal(total: number): string {
+  if (total < 10_000) return String(total);
+  return total < 1e6 ? `${Math.floor(total / 1000)}k` : `${formatNumber(total / 1e6, 2)}M`;
+}
+
+/** As many whole facts as fit, the most important first. None is broken, unless it is longer than a line. */
+function selectFacts(facts: readonly string[], columns: number, rows: number): readonly string[] {
+  const lines: string[] = [];
+  for (const fact of facts) {
+    const last = lines.at(-1);
+    const parts = wrap(fact, columns);
+    if (last !== undefined && widthOf(`${last} ${fact}`) <= columns) lines[lines.length - 1] = `${last} ${fact}`;
+    else if (lines.length + parts.length <= rows) lines.push(...parts);
+  }
+  return lines;
+}
