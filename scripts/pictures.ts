@@ -14,6 +14,8 @@ interface Picture {
   readonly scenario: string;
   /** As in the address of a page: `1:43.6`. */
   readonly at?: string;
+  /** The values of `--vary`, for several runs side by side. */
+  readonly vary?: readonly string[];
   readonly click?: string;
   readonly key?: string;
   readonly isDark?: true;
@@ -22,6 +24,7 @@ interface Picture {
 const PICTURES: readonly Picture[] = [
   { name: 'chord', scenario: 'scenarios/chord-come-and-go.yaml', at: '1:43.645', click: '[data-address="8"] .hit' },
   { name: 'web-ui', scenario: 'scenarios/demo/superpeer.yaml', at: '0:09.5' },
+  { name: 'five', scenario: 'scenarios/demo/five.yaml', at: '2:06', vary: ['system', 'fault=partition'] },
   { name: 'why', scenario: 'scenarios/chord-come-and-go.yaml', key: 'y' },
   { name: 'supernode', scenario: 'scenarios/supernode-crossed-answers.yaml' },
   { name: 'superpeer', scenario: 'scenarios/superpeer-crash.yaml' },
@@ -46,9 +49,10 @@ const folder = mkdtempSync(join(tmpdir(), 'peerscope-'));
 const browser = await launch();
 mkdirSync('docs/pictures', { recursive: true });
 try {
-  for (const { name, scenario, at, click, key, isDark } of PICTURES.filter(({ name }) => isWanted(name))) {
+  for (const { name, scenario, at, vary = [], click, key, isDark } of PICTURES.filter(({ name }) => isWanted(name))) {
     const file = join(folder, `${name}.html`);
-    execFileSync('node', ['scripts/sim.mjs', 'page', scenario, '--out', file], { stdio: 'ignore' });
+    const options = vary.flatMap((factor) => ['--vary', factor]);
+    execFileSync('node', ['scripts/sim.mjs', 'page', scenario, ...options, '--out', file], { stdio: 'ignore' });
     const page = await browser.newPage({
       viewport: { width: 1280, height: 800 },
       colorScheme: isDark ? 'dark' : 'light',
@@ -56,7 +60,8 @@ try {
     page.setDefaultTimeout(120_000);
     await page.goto(`${pathToFileURL(file).href}${at === undefined ? '' : `#${at}`}`);
     // The timeline knows the whole run a little later.
-    await page.locator('[data-fingerprint][aria-busy=false] .bar[data-complete=true]').waitFor();
+    const ready = '[data-fingerprint][aria-busy=false] .bar[data-complete=true], .side-by-side[aria-busy=false]';
+    await page.locator(ready).waitFor();
     if (click !== undefined) await page.locator(click).first().click({ force: true });
     if (key !== undefined) await page.keyboard.press(key);
     if (key === 'y') await page.locator('.causes[aria-busy=false]').waitFor({ state: 'attached' });

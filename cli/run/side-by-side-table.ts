@@ -51,7 +51,13 @@ export async function printComparison(comparison: Comparison, options: RunOption
 }
 
 function formatBoard(board: Board, lines: BoardLines, { palette, width }: Layout): readonly string[] {
-  const paints = { good: palette.good, warn: palette.warning, bad: palette.bad, muted: palette.dim };
+  const paints = {
+    good: palette.good,
+    warn: palette.warning,
+    accent: palette.warning,
+    bad: palette.bad,
+    muted: palette.dim,
+  };
   const paint = (line: Line) =>
     line
       .map(([text, { tone }]) =>
@@ -63,7 +69,7 @@ function formatBoard(board: Board, lines: BoardLines, { palette, width }: Layout
   const title = wrapText(`${board.title} (${board.subject}, up to ${formatTime(board.nowUs)})`, width).map(
     palette.heading,
   );
-  return [...title, ...[...lines.drawHead(), ...rows, ...lines.drawLegend()].map(paint)];
+  return [...title, ...[...lines.drawHead(), ...rows, ...lines.drawTraits(), ...lines.drawLegend()].map(paint)];
 }
 
 /** The counts are those of each run's report, also where the rows are by side. */

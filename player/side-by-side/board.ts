@@ -22,6 +22,7 @@ import {
   describeNotStored,
   describeServers,
   describeTraits,
+  describeVariant,
 } from './facts.ts';
 import { CONDITIONS, listHostsBySide } from './fairness.ts';
 import { type Faults, nameSides, readFaults } from './faults.ts';
@@ -45,6 +46,8 @@ export interface Board {
   /** The requests that the shares count: `Requests from 1:00 to 1:30`. */
   readonly period: string;
   readonly rows: readonly BoardRow[];
+  /** The traits in which runs of one system differ. */
+  readonly traits: readonly string[];
   /** False if no judge knows whether a result is correct. */
   readonly isJudged: boolean;
   /** What the two kinds of failures mean in these runs. */
@@ -141,6 +144,7 @@ export function buildBoard(runs: Runs, step: number, cells: number): Board {
       ];
       return buildRow(experiment.runs[index].label, moment, { phases, own, plans });
     }),
+    traits: describeTraits(experiment.runs),
     isJudged: plans.every(({ system }) => hasJudge(system)),
     meanings: describeMeanings(plans),
   };
@@ -240,13 +244,14 @@ function buildRow(label: string, moment: Moment, { phases, own, plans }: RowCont
       ...own,
       ...faults.victims,
       ...failures.slice(0, 1),
+      ...describeVariant(plan, plans),
       ...describeEarlier(requests, faultUs, nowUs),
       ...(sides === null
         ? describeLastFailure(requests, faultUs, nowUs)
         : describeServers(sides.split, names, simulation)),
+      ...faults.spared,
       ...failures.slice(1),
       ...describeNotStored(counted, nowUs),
-      ...describeTraits(plan, plans),
     ],
   };
 }

@@ -1,21 +1,17 @@
 /** What a row says in words. Each sentence is a count or an event of that run. None ranks the runs, or speaks of other seeds. */
+
 import { capitalize, formatNumber } from '../../sim/base/format.ts';
 import { formatDuration, SECOND } from '../../sim/base/time.ts';
-import { OVERDUE, UNSERVED } from '../../sim/contract/engine-verdicts.ts';
+import { OVERDUE } from '../../sim/contract/engine-verdicts.ts';
 import { hasLedger } from '../../sim/contract/ledger.ts';
 import type { Plan, Simulation } from '../../sim/index.ts';
 import { findSide, type Split } from '../../sim/observers/recovery/splits.ts';
 import { CLASS_NAMES, type EndedClass, type RequestCounts } from '../../sim/report/requests.ts';
-import { findPeerRole } from '../../sim/scenario/common-names.ts';
-import { listProcesses } from './fairness.ts';
+import { groupServers } from './faults.ts';
 import { formatList, formatPercent, formatTime } from './format.ts';
+import type { VariedRun } from './runs.ts';
 import { wasOvertaken } from './strip.ts';
 import { resultAt, type TrackedRequest } from './track.ts';
-
-const OF_ENGINE: Readonly<Record<string, string>> = {
-  aborted: 'the client crashed',
-  [UNSERVED]: "the client's peer took no request",
-};
 
 const OF_LEDGER: Readonly<Record<string, string>> = {
   denied: '"no such file" for a published file',
@@ -29,6 +25,7 @@ const OF_LEDGER: Readonly<Record<string, string>> = {
 
 /** After this long without a failure, a row says when its last one was. */
 const QUIET_US = 10 * SECOND;
+const MAJORITY = 2 / 3;
 const NOTABLE_SHARE = 0.05;
 
 export function countRequests(requests: readonly TrackedRequest[], nowUs: number): RequestCounts {
@@ -39,6 +36,7 @@ export function countRequests(requests: readonly TrackedRequest[], nowUs: number
 
 /** A sentence for each kind of failure, the most frequent first. */
 export function describeFailures(requests: readonly TrackedRequest[], nowUs: number, plan: Plan): readonly string[] {
+  const counts = countRequests(requests, nowUs);
   const failed = requests.filter((request) => isFailure(request, nowUs));
   const byReason = Map.groupBy(failed, (request) => {
     const result = resultAt(request, nowUs);
@@ -47,14 +45,20 @@ export function describeFailures(requests: readonly TrackedRequest[], nowUs: num
   });
   return [...byReason]
     .sort(([, a], [, b]) => b.length - a.length)
-    .map(([text, { length }]) => `${formatNumber(length)} ${text}`);
+    .map(([text, own], index) => {
+      const all = counts[resultAt(own[0], nowUs).class];
+      // The first may be the only one on the screen, and must not pass for the reason of all.
+      const isMinority = index === 0 && own.length < MAJORITY * all;
+      return `${formatNumber(own.length)}${isMinority ? ` of ${formatNumber(all)}` : ''} ${text}`;
+    });
 }
 
-function explainKind(kind: string | null, { startUs, dueUs }: TrackedRequest, { system }: Plan): string | null {
+function explainKind(kind: string | null, { startUs, dueUs, end }: TrackedRequest, { system }: Plan): string | null {
   const isByLedger = hasLedger(system);
   if (kind === OVERDUE || (isByLedger && kind === 'late'))
     return `no response within ${formatDuration(dueUs - startUs)}`;
-  return kind === null ? null : (OF_ENGINE[kind] ?? (isByLedger ? OF_LEDGER[kind] : undefined) ?? kind);
+  if (kind === 'aborted') return 'the client crashed';
+  return end?.cause ?? (isByLedger && kind !== null ? OF_LEDGER[kind] : undefined) ?? kind;
 }
 
 function isFailure(request: TrackedRequest, nowUs: number): boolean {
@@ -103,27 +107,32 @@ export function describeNotStored(requests: readonly TrackedRequest[], nowUs: nu
 
 /** The kinds of servers that only one side has. */
 export function describeServers(split: Split, names: readonly string[], simulation: Simulation): readonly string[] {
-  const peerRole = findPeerRole(simulation.plan.system);
-  const byRole = Map.groupBy(
-    listProcesses(simulation).filter(({ role }) => role !== peerRole),
-    ({ role }) => role,
-  );
+  const byRole = groupServers(simulation);
   return names.flatMap((name, side) => {
     const roles = [...byRole].filter(([, all]) => all.every(({ address }) => findSide(split, address) === side));
     return roles.length === 0 ? [] : `Only in ${name}: ${formatList(roles.map(([role]) => role))}.`;
   });
 }
 
-/** What sets this run's variant apart from those of the other runs of its system. */
-export function describeTraits(plan: Plan, all: readonly Plan[]): readonly string[] {
-  const others = all.filter(({ system }) => system.name === plan.system.name);
-  const own = Object.entries(plan.made?.traits ?? {}).filter(([name, value]) =>
-    others.some(({ made }) => made?.traits[name] !== value),
-  );
-  const traits = own.flatMap(([name, value]) => (value === false ? [] : value === true ? name : `${name}: ${value}`));
-  const isOtherVariant = others.some(({ variant }) => variant !== plan.variant);
-  return [
-    ...(isOtherVariant ? [capitalize(plan.system.variants[plan.variant].description)] : []),
-    ...(traits.length > 0 ? [`Traits that differ: ${traits.join(', ')}.`] : []),
-  ].filter((text) => text !== '');
+/** What the variant is, if another run of the same system has another. */
+export function describeVariant({ system, variant }: Plan, all: readonly Plan[]): readonly string[] {
+  const hasOther = all.some((plan) => plan.system.name === system.name && plan.variant !== variant);
+  const { description } = system.variants[variant];
+  return hasOther && description !== '' ? [capitalize(description)] : [];
+}
+
+/** The traits in which runs of the same system differ, grouped by the runs that have them. */
+export function describeTraits(runs: readonly VariedRun[]): readonly string[] {
+  return [...Map.groupBy(runs, ({ plan }) => plan.system.name).values()].flatMap((group) => {
+    const values = group.flatMap(({ label, plan }) =>
+      Object.entries(plan.made?.traits ?? {})
+        .filter(([, value]) => value !== false)
+        .map(([name, value]) => ({ label, trait: value === true ? name : `${name}=${value}` })),
+    );
+    const differing = [...Map.groupBy(values, ({ trait }) => trait)].filter(([, { length }]) => length < group.length);
+    const byRuns = Map.groupBy(differing, ([, having]) => having.map(({ label }) => label).join('; '));
+    return [...byRuns].map(
+      ([labels, traits]) => `Traits only in ${labels}: ${traits.map(([trait]) => trait).join(', ')}.`,
+    );
+  });
 }

@@ -1,10 +1,12 @@
 /** What has happened to a run, in terms of hosts, which are the same in all systems. */
+
 import { formatNumber } from '../../sim/base/format.ts';
 import { BY_CHURN } from '../../sim/engine/observer.ts';
 import type { Simulation } from '../../sim/index.ts';
 import type { Firing } from '../../sim/observers/recovery/fault-log.ts';
 import type { Split } from '../../sim/observers/recovery/splits.ts';
 import { nameSide } from '../../sim/report/sides.ts';
+import { findPeerRole } from '../../sim/scenario/common-names.ts';
 import type { TimeWindow } from '../../sim/scenario/plan.ts';
 import { listHostsBySide, listProcesses } from './fairness.ts';
 import { formatList, formatTime } from './format.ts';
@@ -18,6 +20,8 @@ export interface Faults {
   readonly sentences: readonly string[];
   /** What ran on each host that has crashed. */
   readonly victims: readonly string[];
+  /** The servers that exist only once, and that these crashes have missed. Another host would give another result. */
+  readonly spared: readonly string[];
 }
 
 const MAX_SENTENCES = 3;
@@ -31,6 +35,7 @@ export function readFaults(track: Track, step: number, nowUs: number): Faults {
   const churnUs =
     churn.length === 0 ? [] : [Math.min(churn[0].began.us, ...simulation.plan.churn.map(({ fromUs }) => fromUs))];
   const shown = others.slice(0, others.length > MAX_SENTENCES ? MAX_SENTENCES - 1 : MAX_SENTENCES);
+  const crashes = others.filter(({ kind }) => kind === 'crashHost');
   const nouns = new Set(all.map((firing) => nameFault(firing, split)));
   return {
     window: {
@@ -46,7 +51,8 @@ export function readFaults(track: Track, step: number, nowUs: number): Faults {
       ...shown.flatMap((firing) => describeFault(firing, endUs(firing), split, simulation)),
       ...(others.length > shown.length ? [`Further faults: ${formatNumber(others.length - shown.length)}.`] : []),
     ],
-    victims: shown.filter(({ kind }) => kind === 'crashHost').flatMap((firing) => describeVictims(firing, simulation)),
+    victims: crashes.slice(0, MAX_SENTENCES).flatMap((firing) => describeVictims(firing, simulation)),
+    spared: describeSpared(crashes, simulation),
   };
 }
 
@@ -83,6 +89,22 @@ function describeFault(
   const hosts = [...new Set(firing.targets.map((address) => simulation.world.process(address).host))].sort();
   const all = new Set(listProcesses(simulation).map(({ host }) => host)).size;
   return [`At ${from}, ${hosts.length} of ${all} hosts crashed: ${formatList(hosts)}.`, ...end];
+}
+
+function describeSpared(crashes: readonly Firing[], simulation: Simulation): readonly string[] {
+  if (crashes.length === 0) return [];
+  const hit = new Set(crashes.flatMap(({ targets }) => targets));
+  const roles = [...groupServers(simulation)].filter(([, all]) => all.length === 1 && !hit.has(all[0].address));
+  return roles.length === 0 ? [] : [`Not hit: its only ${formatList(roles.map(([role]) => role))}.`];
+}
+
+/** By role. */
+export function groupServers(simulation: Simulation) {
+  const peerRole = findPeerRole(simulation.plan.system);
+  return Map.groupBy(
+    listProcesses(simulation).filter(({ role }) => role !== peerRole),
+    ({ role }) => role,
+  );
 }
 
 function describeVictims({ targets }: Firing, { world }: Simulation): readonly string[] {

@@ -25,7 +25,16 @@ export interface TrackedRequest {
   /** If it is still pending after this time, it has no result. */
   readonly dueUs: number;
   /** Null while it is pending. */
-  end: { readonly us: number; readonly result: Result; readonly isNotStored: boolean } | null;
+  end: RequestEnd | null;
+}
+
+interface RequestEnd {
+  readonly us: number;
+  readonly result: Result;
+  /** A correct "no such file". */
+  readonly isNotStored: boolean;
+  /** Why no process accepted it. */
+  readonly cause?: string;
 }
 
 /** The latest split of the network at some moment, with the results of its sides up to then. */
@@ -111,8 +120,8 @@ export class Track {
   private addUnserved(): void {
     const all = this.simulation.unservedRequests;
     for (; this.unserved < all.length; this.unserved++) {
-      const { atUs, process } = all[this.unserved];
-      const end = { us: atUs, result: UNSERVED_RESULT, isNotStored: false };
+      const { atUs, process, cause } = all[this.unserved];
+      const end = { us: atUs, result: UNSERVED_RESULT, isNotStored: false, cause };
       this.requests.push({ startUs: atUs, client: process, subject: undefined, dueUs: atUs, end });
     }
   }

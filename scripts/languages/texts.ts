@@ -9,6 +9,7 @@ import { splitParagraphs } from '../../player/lesson/note.ts';
 import type { RunData } from '../../player/run-data.ts';
 import { systems } from '../../protocols/registry.ts';
 import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
+import { LEDGER_VERDICTS } from '../../sim/contract/ledger.ts';
 import { NOT_JUDGED, NOT_JUDGED_MEANING } from '../../sim/contract/no-judge.ts';
 import { arrangeCourse } from '../../sim/recording/lesson/course.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
@@ -18,7 +19,12 @@ export type Texts = Readonly<Record<Exclude<SectionName, 'run'>, readonly string
 
 export function englishTexts(runs: readonly SiteRun[]): Texts {
   const unjudged = { [NOT_JUDGED]: { description: NOT_JUDGED_MEANING } };
-  const verdicts = [ENGINE_VERDICTS, unjudged, ...[...systems.values()].map(({ judge }) => judge.verdicts)];
+  const verdicts = [
+    ENGINE_VERDICTS,
+    LEDGER_VERDICTS,
+    unjudged,
+    ...[...systems.values()].map(({ judge }) => judge.verdicts),
+  ];
   const lectures = runs.flatMap(({ isLecture, run }) => (isLecture ? (run.recording ?? []) : []));
   const once = (texts: readonly string[]) => [...new Set(texts)];
   return {

@@ -5,14 +5,15 @@ import { type Mark, markCell } from '../../player/side-by-side/strip.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import { CLASS_NAMES, ENDED_CLASSES } from '../../sim/report/requests.ts';
-import { accent, type Line, muted, plain, strong, styled, warn, wrapSpans } from '../screen/spans.ts';
-import { ACCENT, BAD, bold, GOOD, MUTED, PLAIN, type Span, STRONG, WARN } from '../screen/style.ts';
-import { pad, widthOf, wrap } from '../screen/width.ts';
+import { type Line, muted, plain, strong, styled, warn, wrapSpans } from '../screen/spans.ts';
+import { ACCENT, BAD, bold, GOOD, inverted, MUTED, PLAIN, type Span, STRONG } from '../screen/style.ts';
+import { pad, widthOf, wrap, wrapWithin } from '../screen/width.ts';
 
 /** A label, with the cursor before it. Longer ones are cut. */
 const LABEL_COLUMNS = { least: 11, most: 22 };
 const SIDE_COLUMNS = 6;
-const STYLES = { correct: GOOD, wrong: bold(BAD), noResult: bold(WARN) };
+/** Red and blue: the colour of warnings is too near to red. */
+const STYLES = { correct: GOOD, wrong: bold(BAD), noResult: bold(ACCENT) };
 const WIDTHS = { correct: 7, wrong: 6, noResult: 10, total: 5 };
 const SHARE_COLUMNS = Object.values(WIDTHS).reduce((a, b) => a + b);
 /** From this share on, the ring of "no result" is a capital. */
@@ -76,8 +77,8 @@ export class BoardLines {
   drawRow(row: BoardRow, isSelected: boolean, rows = Infinity): readonly Line[] {
     const { labelColumns } = this;
     const label = [
-      accent(isSelected ? '▸' : ' '),
-      styled(pad(row.label, labelColumns - 1), isSelected ? bold(ACCENT) : STRONG),
+      strong(isSelected ? '▸' : ' '),
+      styled(pad(row.label, labelColumns - 1), isSelected ? inverted(STRONG) : STRONG),
     ];
     const variant = [muted(pad(` ${row.variant}`, labelColumns))];
     const blank = [plain(' '.repeat(labelColumns))];
@@ -106,6 +107,13 @@ export class BoardLines {
 
   private joinPhases(draw: (index: number) => Line): Line {
     return this.board.phases.flatMap((_, index) => [...(index > 0 ? [styled('│', PLAIN)] : []), ...draw(index)]);
+  }
+
+  /** @param rows the most that they may take. */
+  drawTraits(rows = Infinity): readonly Line[] {
+    const { traits } = this.board;
+    if (traits.length === 0) return [];
+    return wrapWithin(traits.join(' '), this.columns - 1, rows).map((line) => [plain(` ${line}`)]);
   }
 
   drawLegend(): readonly Line[] {

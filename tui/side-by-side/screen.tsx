@@ -20,6 +20,9 @@ interface ScreenProps extends Pick<DashboardProps, 'onFrame'> {
   readonly controls: SideBySideControls;
 }
 
+/** Only rows with room for more lines of facts are separated by an empty one. */
+const ROOMY_FACTS = 5;
+
 export function SideBySideScreen({ controls, onFrame }: ScreenProps) {
   const { size, theme, overlay } = controls;
   const { board } = controls.read();
@@ -40,14 +43,15 @@ function drawScreen(controls: SideBySideControls): Surface {
   drawSplitRow(surface, size.rows - 1, drawFooter(state, overlay, size.columns - spansWidth(quit)), quit);
   if (state.board === null) return surface;
   const lines = new BoardLines(state.board, size.columns);
-  const [head, meanings] = [lines.drawHead(), lines.drawLegend()];
-  // The columns have the colours of the marks, so the legend gives way first.
-  const legend =
-    size.rows - 2 - head.length - meanings.length >= state.board.rows.length * countStrips(state.board) ? meanings : [];
-  const room = size.rows - 2 - head.length - legend.length;
-  for (const [y, line] of [...head, ...fitRows(state.board, lines, selected, room)].entries())
-    surface.spans(0, 1 + y, line);
-  for (const [y, line] of legend.entries()) surface.spans(0, size.rows - 1 - legend.length + y, line);
+  const [head, legend] = [lines.drawHead(), lines.drawLegend()];
+  const { length } = state.board.rows;
+  const room = size.rows - 2 - head.length;
+  const spare = room - length * countStrips(state.board) - legend.length;
+  // The columns have the colours of the marks, so the legend can give way. Each row keeps a line of facts.
+  const below = spare < 0 ? [] : [...lines.drawTraits(spare - length), ...legend];
+  const above = [...head, ...fitRows(state.board, lines, selected, room - below.length)];
+  for (const [y, line] of above.entries()) surface.spans(0, 1 + y, line);
+  for (const [y, line] of below.entries()) surface.spans(0, size.rows - 1 - below.length + y, line);
   return surface;
 }
 
@@ -67,7 +71,7 @@ function fitRows(board: Board, lines: BoardLines, selected: number, room: number
   const isCut = height * board.rows.length > room;
   const shown = Math.max(1, Math.floor((room - Number(isCut)) / height));
   const first = Math.max(0, selected - shown + 1);
-  const gap = Number(height > strips + 2);
+  const gap = Number(height > strips + ROOMY_FACTS);
   const rows = board.rows.slice(first, first + shown).flatMap((row, index) => {
     const drawn = lines.drawRow(row, first + index === selected, height - gap);
     return [...drawn, ...Array<Line>(height - drawn.length).fill([])];

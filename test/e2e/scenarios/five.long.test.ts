@@ -60,7 +60,7 @@ describe.each(Object.entries(CONCLUSIONS))('the fault %s', (fault, expected) => 
 
 const folder = temporaryFolder();
 
-test('a study and the expectations count as the rows do', async () => {
+test.runIf(isFull)('a study and the expectations count as the rows do', async () => {
   const out = join(folder, 'study');
   const options = ['demo/five', '--vary', 'system=gossip,superpeer', '--vary', 'fault=partition', '--quiet'];
   const bound = 'expect={ requests wrong: { at most: 100% } }';

@@ -25,6 +25,7 @@ const NEVER: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   superpeer: { 'verdict wrong': 'only a superpeer with a wrong index' },
   news: {
     'areas undecided': 'only a history that is too long for a test',
+    'requests wrong': 'only a broken service; see test/sim/engine/judge/ledger.test.ts',
     'verdict stale': 'only a broken service; see test/protocols/news/judge/',
     'verdict wrong': 'only a broken service; see test/protocols/news/judge/',
   },

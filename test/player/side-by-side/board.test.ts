@@ -71,19 +71,16 @@ test('a row says what ran on a host that has crashed', () => {
   const { faults, rows, isFair } = play({ chord: [crash], news: [...NEWS, crash] }).at();
   expect(faults).toEqual(['At 0:12, 1 of 4 hosts crashed: west-2.']);
   expect(rows.map(({ facts }) => facts[0])).toEqual(['Ran on west-2: ben.', 'Ran on west-2: database, agent, ben.']);
+  expect(rows[1].facts).toContain('Not hit: its only gateway, node.');
   expect(isFair).toBe(true);
 });
 
-test('a row names the traits in which it differs', () => {
+test('the board names the traits in which runs differ', () => {
   const text = 'system: supernode\nduration: 2s\nworkload: { find: 1/s }';
   const [[name]] = Object.entries(createExperiment({ a: [] }, text).runs[0].plan.made?.traits ?? {}).filter(
     ([, is]) => is === false,
   );
-  const { rows } = play({ off: [], on: [`traits.${name}=true`] }, text).at();
-  expect(rows.map(({ facts }) => facts.filter((fact) => fact.startsWith('Traits')))).toEqual([
-    [],
-    [`Traits that differ: ${name}.`],
-  ]);
+  expect(play({ off: [], on: [`traits.${name}=true`] }, text).at().traits).toEqual([`Traits only in on: ${name}.`]);
 });
 
 test.each([

@@ -45,6 +45,7 @@ export function BoardView({ board, onOpen }: { readonly board: Board; readonly o
         // biome-ignore lint/suspicious/noArrayIndexKey: two levels may have one label, and rows never move
         <Row key={index} row={row} onOpen={() => onOpen(index)} />
       ))}
+      {board.traits.length > 0 && <p className="facts">{joinSentences(board.traits)}</p>}
       <ul className="meanings">
         <li>
           <i className="wrong" /> <b className="wrong">{names.wrong}</b> {tRun(meanings.wrong)}

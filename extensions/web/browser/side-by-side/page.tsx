@@ -131,6 +131,7 @@ export function SideBySidePage({ workerUrl, run, experiments }: PageProps) {
         <input
           type="range"
           aria-label={t('Time')}
+          min={0}
           max={frame.endUs}
           step={Math.min(SECOND, frame.endUs / 100)}
           value={board.nowUs}
