@@ -1,6 +1,6 @@
 /** The whole page of one run. */
 
-import { useCallback, useSyncExternalStore } from 'react';
+import { useCallback, useContext, useSyncExternalStore } from 'react';
 import { HOPS, nextSpeed, REAL_TIME } from '../../../../player/playback/speed.ts';
 import { isEmbedded, version } from '../hosting.ts';
 import { t } from '../language/t.ts';
@@ -14,6 +14,7 @@ import { Legend } from '../picture/shapes.tsx';
 import { StepList } from '../picture/step-list.tsx';
 import { PlayPanel, usePlay } from '../play/panel.tsx';
 import type { Act, RemoteSession, RemoteState } from '../remote.ts';
+import { BackToAllRuns } from '../side-by-side/back.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { ResultDialog } from './branches.tsx';
 import { FileOpener } from './files.tsx';
@@ -43,7 +44,8 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
   const { failure, outline, hasDiverged, run } = state;
   const page = state.page && translateState(state.page);
   const { act } = session;
-  useKeys(keyBindings(page, act));
+  const back = useContext(BackToAllRuns);
+  useKeys({ ...keyBindings(page, act), ...(back !== null && !page?.explanation && { Escape: back }) });
   const isLarge = useFullScreen();
   // Tables around a ring need the room of a column, and a demonstration has nothing for a third one.
   const hasTwoColumns = (page?.scene.showsAllTables || page?.isDemonstration) === true && !isLarge && !isEmbedded;
