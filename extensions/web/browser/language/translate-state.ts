@@ -35,7 +35,11 @@ export function translateScene(scene: ShownScene): ShownScene {
       ...(node.note && { note: tRun(node.note) }),
       ...(node.status && { status: tRun(node.status) }),
       ...(node.cells && {
-        cells: node.cells.map((cell) => ({ ...cell, ...(cell.lines && { lines: cell.lines.map(translateRichText) }) })),
+        cells: node.cells.map((cell) => ({
+          ...cell,
+          ...(cell.text && { text: tRun(cell.text) }),
+          ...(cell.lines && { lines: cell.lines.map(translateRichText) }),
+        })),
       }),
       ...(node.lines && { lines: node.lines.map(translateRichText) }),
     })),
