@@ -15,11 +15,32 @@ import { asRawMap } from '../scenario/syntax/raw.ts';
 import { addSetting, mapOverrides, readScenario, type StoredRuns } from './overrides.ts';
 import { isEarlier } from './releases.ts';
 
-const FIRST_WITH_TODAYS_DERIVATIONS = '0.22.0';
-const FORMER_STRATEGY = 'config.strategy=described';
+export const FIRST_WITH_TODAYS_DERIVATIONS = '0.22.0';
 
+const isFormer = ({ engine }: StoredRuns) => engine !== '' && isEarlier(engine, FIRST_WITH_TODAYS_DERIVATIONS);
+
+/**
+ * All variants of gossip had the original's strategy, also those that a comparison or an exercise switches to.
+ * @param systems the user's modification of a system has its own name, so only these tell its base.
+ */
+export function withFormerStrategy<T extends StoredRuns>(stored: T, systems?: ReadonlyMap<string, System>): T {
+  if (!isFormer(stored)) return stored;
+  const { scenario, overrides, moments = [], lesson } = stored;
+  const name = String(readScenario(scenario.text, overrides).system);
+  if ((systems?.get(name)?.modification?.base ?? name.toLowerCase()) !== 'gossip') return stored;
+  const switchesVariant =
+    lesson?.exercise?.change.some(({ key }) => key === 'variant') === true ||
+    moments.some((each) => each.kind === 'bookmark' && each.compare?.set.some((edit) => edit.startsWith('variant=')));
+  return mapOverrides(stored, (text, own) => {
+    const { variant, config } = readScenario(text, own);
+    const isSame = asRawMap(config).strategy != null || (variant === 'described' && !switchesVariant);
+    return isSame ? own : addSetting(own, 'config.strategy=described');
+  });
+}
+
+/** The values that only a plan can tell. */
 export function withFormerDerivations<T extends StoredRuns>(stored: T, systems: ReadonlyMap<string, System>): T {
-  if (stored.engine === '' || !isEarlier(stored.engine, FIRST_WITH_TODAYS_DERIVATIONS)) return stored;
+  if (!isFormer(stored)) return stored;
   return mapOverrides(stored, (text, own) => {
     const load = (...more: readonly string[]) => {
       const loaded = loadScenario(text, { file: '', systems, overrides: [...own, ...more], stored: true });
@@ -29,29 +50,14 @@ export function withFormerDerivations<T extends StoredRuns>(stored: T, systems: 
     if (plan === null) return own;
     const base = plan.system.modification?.base ?? plan.system.name;
     return [
-      ...(base === 'gossip' ? [...keepStrategy(plan, stored), ...keepList(plan, stored)] : []),
+      ...(base === 'gossip' ? keepList(plan, stored) : []),
       ...(base === 'chord' ? keepTransferTimeout(plan) : []),
       ...(plan.network.links.length > 0 ? keepTimeouts(plan, load('network.links=[]')) : []),
     ].reduce(addSetting, own);
   });
 }
 
-/** Whether this override of a stored run is the migration's, and so no student's edit. */
-export function isFormerStrategy(override: string, { engine, scenario }: StoredRuns): boolean {
-  if (override !== FORMER_STRATEGY || !isEarlier(engine, FIRST_WITH_TODAYS_DERIVATIONS)) return false;
-  return asRawMap(readScenario(scenario.text, []).config).strategy === undefined;
-}
-
 const readWritten = ({ written }: Plan) => asRawMap(written?.config);
-
-/** All variants of gossip had the original's strategy, also those that a comparison or an exercise switches to. */
-function keepStrategy(plan: Plan, { moments = [], lesson }: StoredRuns): readonly string[] {
-  const switchesVariant =
-    lesson?.exercise?.change.some(({ key }) => key === 'variant') === true ||
-    moments.some((each) => each.kind === 'bookmark' && each.compare?.set.some((edit) => edit.startsWith('variant=')));
-  const mayDiffer = plan.made?.traits.exchangesDigests === true || switchesVariant;
-  return mayDiffer && readWritten(plan).strategy === undefined ? [FORMER_STRATEGY] : [];
-}
 
 /** Gossip's peers listed each planned newcomer from the start, and had no room for others. */
 function keepList(plan: Plan, { moments = [] }: StoredRuns): readonly string[] {

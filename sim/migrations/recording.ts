@@ -11,7 +11,7 @@ import type { RecordedBranch, RecordedEntry, Recording } from '../recording/reco
 import { parseYaml } from '../scenario/syntax/document.ts';
 import { isRawMap } from '../scenario/syntax/raw.ts';
 import { FIRST_WITH_TODAYS_DEFAULTS, isFormerDefault, withFormerDefaults } from './former-defaults.ts';
-import { isFormerStrategy } from './former-derivations.ts';
+import { FIRST_WITH_TODAYS_DERIVATIONS, withFormerStrategy } from './former-derivations.ts';
 import { FIRST_WITHOUT_GUESSES, withFormerReadings } from './former-readings.ts';
 import { addSetting, readScenario } from './overrides.ts';
 import { isEarlier } from './releases.ts';
@@ -33,6 +33,7 @@ const MIGRATIONS: readonly Migration[] = [
   { before: '0.21.0', apply: withTodaysEntries },
   { before: '0.21.0', apply: withoutRoomForJoins },
   { before: FIRST_WITHOUT_GUESSES, apply: withFormerReadings },
+  { before: FIRST_WITH_TODAYS_DERIVATIONS, apply: withFormerStrategy },
 ];
 
 /** Drops `lesson.replaces`, which only hid another lesson from lists. The schema would refuse it. */
@@ -51,7 +52,7 @@ export function migrateRecording(recording: Recording): Recording {
 
 /** Whether a migration writes this override of a stored run, so that it is no edit of its author. */
 export function isFromMigration(override: string, recording: Recording): boolean {
-  if (isFormerDefault(override, recording) || isFormerStrategy(override, recording)) return true;
+  if (isFormerDefault(override, recording)) return true;
   const overrides = recording.overrides.filter((each) => each !== override);
   return migrateRecording({ ...recording, overrides }).overrides.includes(override);
 }

@@ -4,7 +4,7 @@ import type { Recording, RecordingOrigin } from '../recording/recording.ts';
 import { shortProblemText } from '../scenario/errors/problem.ts';
 import { type LoadOptions, type LoadResult, loadScenario } from '../scenario/load.ts';
 import { withFormerDefaults } from './former-defaults.ts';
-import { withFormerDerivations } from './former-derivations.ts';
+import { withFormerDerivations, withFormerStrategy } from './former-derivations.ts';
 import { withFormerReadings } from './former-readings.ts';
 import { LENIENT, needsLenience } from './lenient-run.ts';
 import { withRequestIndexes } from './live-log.ts';
@@ -32,7 +32,7 @@ export function loadStoredScenario<T extends Stored>(given: T, options: Options)
 
 /** Writes the defaults of its release into a stored file, as far as they depend on its system. */
 export function withFormerSettings<T extends StoredRuns>(stored: T, systems: Options['systems']): T {
-  return withFormerDerivations(withFormerDefaults(stored, systems), systems);
+  return withFormerDerivations(withFormerStrategy(withFormerDefaults(stored, systems), systems), systems);
 }
 
 /** A link may have only a scenario. */

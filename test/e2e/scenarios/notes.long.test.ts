@@ -13,7 +13,11 @@ const RUNS: Readonly<Record<string, object>> = {
   supernode: { workload: [{ find: { rate: '1/s' } }, { removeResource: { rate: '1/s' } }] },
   superpeer: { workload: [{ search: { rate: '1/s' } }, { download: { rate: '1/s' } }] },
   news: { workload: [{ publish: { rate: '1/s' } }, { read: { rate: '1/s' } }, { addArea: { rate: '1/m' } }] },
-  gossip: { nodes: 8, workload: [{ addFile: { rate: '1/s' } }, { whoHas: { rate: '1/s' } }] },
+  gossip: {
+    nodes: 8,
+    config: { strategy: 'described' },
+    workload: [{ addFile: { rate: '1/s' } }, { whoHas: { rate: '1/s' } }],
+  },
 };
 
 const KINDS: Readonly<Record<string, string>> = {

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
-import { isFormerStrategy, withFormerDerivations } from '../../../sim/migrations/former-derivations.ts';
 import { THIS_RELEASE } from '../../../sim/migrations/releases.ts';
-import { loadStoredScenario } from '../../../sim/migrations/stored-scenario.ts';
+import { loadStoredScenario, withFormerSettings } from '../../../sim/migrations/stored-scenario.ts';
 import { Simulation } from '../../../sim/simulation/simulation.ts';
 
 const originOf = (keys: string, engine = '0.21.0') => ({
@@ -30,18 +29,13 @@ test.each([
   [`system: chord, network: { latency: 100ms, loss: 5%, ${FAR} }`, ['config.rpcTimeout=2s']],
   ['system: chord, network: { latency: 100ms, loss: 5% }', []],
 ])('a run of 0.21.0 with %j gets the overrides %j, also the second time', (keys, wanted) => {
-  const once = withFormerDerivations(originOf(keys), systems);
+  const once = withFormerSettings(originOf(keys), systems);
   expect(once.overrides).toEqual(wanted);
-  expect(withFormerDerivations(once, systems).overrides).toEqual(wanted);
+  expect(withFormerSettings(once, systems).overrides).toEqual(wanted);
 });
 
 test.each([THIS_RELEASE, ''])('a run of release %j stays as it is', (engine) => {
-  expect(withFormerDerivations(originOf('system: gossip', engine), systems).overrides).toEqual([]);
-});
-
-test("the former strategy is no student's edit, unless the scenario has another one", () => {
-  const isFormer = (keys: string) => isFormerStrategy('config.strategy=described', originOf(keys));
-  expect([isFormer('system: gossip'), isFormer(PUSH)]).toEqual([true, false]);
+  expect(withFormerSettings(originOf('system: gossip', engine), systems).overrides).toEqual([]);
 });
 
 // Release 0.21.0 gave these fingerprints.
