@@ -5,6 +5,7 @@
  */
 import { mapValues } from '../../base/collections.ts';
 import { CORRECT_RESULTS, isWrongResult } from '../../contract/correct-results.ts';
+import { allProcesses } from '../../contract/helpers.ts';
 import { isMissingResult } from '../../contract/missing-results.ts';
 import { resolveOperation } from '../../scenario/common-names.ts';
 import { overdueAfterUs } from '../../scenario/deadlines.ts';
@@ -34,14 +35,27 @@ export function listWriteChecks(
     return isWrong || isMissingResult(system, judgement.verdict);
   });
   if (!finished || !isBad) return [];
-  return (canSettle(run) ? [true, false] : [true]).map((isQuiet) => ({ loads, property, isQuiet }));
+  const quiet = { loads, property, isQuiet: true, needsResults: true };
+  const needsResults = isHealed(run);
+  const canContinue = canSettle(run) && (needsResults || property === CORRECT_RESULTS);
+  return canContinue ? [quiet, { loads, property, isQuiet: false, needsResults }] : [quiet];
+}
+
+/** A fault that lasts may explain a write without a result for ever, as a crash does for one that needs all replicas. */
+function isHealed({ plan, world }: Simulation): boolean {
+  const isEndless = plan.actions.some(({ action }) => 'forUs' in action && action.forUs == null);
+  return !isEndless && allProcesses(world).every(({ status }) => status === 'up');
 }
 
 /**
  * The scenario in which only the writes are checked, for as long as the plan lasts. No read goes on,
  * because even a correct system may miss a write that is on its way.
  */
-export function repeatWrites(scenario: RawMap, plan: Plan, { loads, property, isQuiet, afterUs }: WriteCheck): RawMap {
+export function repeatWrites(
+  scenario: RawMap,
+  plan: Plan,
+  { loads, property, isQuiet, needsResults, afterUs }: WriteCheck,
+): RawMap {
   const calmUs = isQuiet ? 0 : plan.durationUs;
   const [from, until] = [0, plan.durationUs].map((us) => durationText(calmUs + afterUs + us));
   const drawn = entriesOf(scenario, 'workload');
@@ -61,7 +75,7 @@ export function repeatWrites(scenario: RawMap, plan: Plan, { loads, property, is
     workload: [...(isQuiet ? [] : earlier), ...repeated],
     duration: durationText(calmUs + afterUs + plan.durationUs + findPatienceUs(plan)),
   });
-  return replaceRawExpectations(changed, [{ [property]: `stable after ${from}` }]);
+  return replaceRawExpectations(changed, [{ [property]: `${needsResults ? 'stable after' : 'always from'} ${from}` }]);
 }
 
 /** By then, the last write is overdue. */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { defineMachine, defineOperations, defineSystem } from '../../../../lib/protocol.ts';
+import { gossip } from '../../../../lib/systems.ts';
 import { systemsWith } from '../../../../lib/test/scenario.ts';
 import { loadVariations } from '../../../../lib/test/variations.ts';
 import { scenarioForFailure } from '../../../../sim/tools/hunt/patience.ts';
@@ -34,6 +35,7 @@ test.each([
   ['the first one is wrong', ({ writes }) => (writes === 0 ? 'wrong' : 'correct'), 'correct results'],
   ['a restart makes all wrong', ({ isRestarted }) => (isRestarted ? 'wrong' : 'correct'), 'correct results'],
   ['each third one hangs', ({ writes }) => (writes % 3 === 2 ? null : 'correct'), 'progress'],
+  ['a restart makes all hang', ({ isRestarted }) => (isRestarted ? null : 'correct'), 'progress'],
   ['all hang', () => null, 'correct results'],
   ['the first one fails', ({ writes }) => (writes === 0 ? 'failed' : 'correct'), 'progress'],
 ])('writes fail the test if %s', (_, decide, property) => {
@@ -54,4 +56,10 @@ test('the scenario of such a failure shows it', () => {
   } = [1, 2, 3].map((each) => runVariation(base, each, { systems })).find((run) => run.failures.length > 0);
   const { failures } = runScenario(scenarioForFailure(base, seed, failure, systems), { systems });
   expect(failures).toMatchObject([{ key: failure.key }]);
+});
+
+test('a crash explains the writes that need the crashed peer, also long after it', () => {
+  const writes = { publish: { rate: '0.2/s', quorum: 3 } };
+  const given = { variant: 'hardened', nodes: 3, script: [{ at: 0, crash: 'n2' }], writes, eventually: ['progress'] };
+  expect(findFirstFailures(gossip, { ...given, operations: { whoHas: '1/s' } }, 2)).toEqual([]);
 });
