@@ -3,6 +3,7 @@ import { Simulation } from '../../../sim/index.ts';
 import { reportOf } from '../../../sim/report/report.ts';
 import { scoreSides } from '../../../sim/report/sides.ts';
 import { requestRows } from '../../../sim/report/tables.ts';
+import { overdueAfterUs } from '../../../sim/scenario/deadlines.ts';
 import { loadText } from '../../support/load-text.ts';
 import { isLong, runs } from '../../support/long.ts';
 import { test } from '../../support/property.ts';
@@ -32,9 +33,14 @@ test.prop([splitCases()], { numRuns: runs(isLong ? 45 : 6) })(
     const expected = sides.map((names) => {
       const own = during.filter(({ node }) => names.includes(node));
       const inTime = own.filter(({ end_us }) => end_us !== null && end_us < untilUs);
+      // The heal has changed nothing for a request that was overdue by then, and got no result.
+      const isGivenUp = ({ start_us, operation, verdict }) =>
+        start_us + overdueAfterUs(run.plan, operation) < untilUs &&
+        (verdicts[verdict] === undefined || verdicts[verdict].noResult);
+      const total = new Set([...inTime, ...own.filter(isGivenUp)]).size;
       const correct = inTime.filter(({ verdict }) => verdicts[verdict]?.good).length;
       const wrong = inTime.filter(({ verdict }) => verdicts[verdict]?.good === false && !verdicts[verdict].noResult);
-      return { correct, wrong: wrong.length, all: own.length, ...(isHealed && { total: inTime.length }) };
+      return { correct, wrong: wrong.length, all: own.length, ...(isHealed && { total }) };
     });
     const scores = scoreSides(run.splits[0], run).map((score) => ({ ...score, all: score.total + score.unfinished }));
     expect(run.splits).toMatchObject([{ sinceUs, untilUs: isHealed ? untilUs : null, oneWay: drawn.isOneWay }]);
