@@ -50,7 +50,8 @@ test('the metric `expectations met` has a value if the expectations are set in t
 });
 
 test('a study warns if the replacements of churn could not join', () => {
-  const keys = 'nodes: 4, duration: 10s, churn: { sessions: { length: 3s, downtime: 1s, return: false } }';
+  const keys =
+    'nodes: 4, config: { listed: 4 }, duration: 10s, churn: { sessions: { length: 3s, downtime: 1s, return: false } }';
   const results = runStudy(gossip, toScenario(gossip, keys), { measure: 'coverage' });
   expect(listWarnings(results)).toContainEqual(expect.stringContaining('could not join'));
 });

@@ -59,7 +59,7 @@ test("a former reading is no student's edit", () => {
 
 test('the scenario of an exercise is migrated too', () => {
   const { lesson } = withFormerReadings({ ...link, lesson: { exercise: {} } });
-  expect(lesson.exercise.set).toEqual(guesses.overrides);
+  expect(['config.strategy=described', ...lesson.exercise.set]).toEqual(guesses.overrides);
 });
 
 test('a file of this release, and one without guesses, get no overrides', () => {

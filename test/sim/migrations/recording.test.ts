@@ -13,6 +13,8 @@ const recordingOf = (engine: string, text: string, more = {}) => ({
 const HARDENED = 'system: superpeer\nvariant: hardened\nconfig: { phase: random }';
 const NEWS = 'system: news\nconfig: { phase: random }';
 
+const DESCRIBED = 'config.strategy=described';
+
 test.each([
   [
     '0.1.0',
@@ -23,12 +25,12 @@ test.each([
   ['0.6.0', HARDENED, ['nodes=3'], ['traits.spreadsTransfers=false', 'nodes=3']],
   ['0.6.0', HARDENED, ['variant=described'], ['variant=described']],
   ['0.8.0', HARDENED, [], []],
-  ['0.20.0', 'system: gossip', ['version=0.13.0', 'nodes=3'], ['nodes=3']],
-  ['0.20.0', 'system: gossip\nnodes: 8\nfaults: { at: 1s, join: 4 }', [], ['config.listed=8']],
-  ['0.20.0', 'system: gossip\nchurn: [{ joins: 1/s }]', ['nodes=3'], ['config.listed=3', 'nodes=3']],
-  ['0.20.0', 'system: gossip\nconfig: { listed: 9 }\nfaults: { at: 1s, join: 4 }', [], []],
-  ['0.20.0', 'system: Gossip\nnodes: 8', ['churn.joins=1/s'], ['config.listed=8', 'churn.joins=1/s']],
-  ['0.20.0', 'system: gossip\nchurn: { joins: 1/s }', ['config={}'], ['config={}', 'config.listed=16']],
+  ['0.20.0', 'system: gossip', ['version=0.13.0', 'nodes=3'], [DESCRIBED, 'nodes=3']],
+  ['0.20.0', 'system: gossip\nnodes: 8\nfaults: { at: 1s, join: 4 }', [], [DESCRIBED, 'config.listed=8']],
+  ['0.20.0', 'system: gossip\nchurn: [{ joins: 1/s }]', ['nodes=3'], [DESCRIBED, 'config.listed=3', 'nodes=3']],
+  ['0.20.0', 'system: gossip\nconfig: { listed: 9 }\nfaults: { at: 1s, join: 4 }', [], [DESCRIBED]],
+  ['0.20.0', 'system: Gossip\nnodes: 8', ['churn.joins=1/s'], [DESCRIBED, 'config.listed=8', 'churn.joins=1/s']],
+  ['0.20.0', 'system: gossip\nchurn: { joins: 1/s }', ['config={}'], ['config={}', DESCRIBED, 'config.listed=16']],
   ['0.20.0', NEWS, ['config.commissions=1'], ['config.services=1']],
   ['0.20.0', 'system: shop', ['config.commissions=1'], ['config.commissions=1']],
 ])(

@@ -40,7 +40,9 @@ test('a peer that had joined, and finds no superpeer after its restart, "could n
 
 test('replacements for which gossip has no room get the warning', () => {
   const churn = 'churn: { sessions: { length: 5s, downtime: 1s, return: false } }';
-  expect(collect(`system: gossip, nodes: 4, ${churn}`)).toContainEqual(expect.stringContaining('could not join'));
+  expect(collect(`system: gossip, nodes: 4, config: { listed: 4 }, ${churn}`)).toContainEqual(
+    expect.stringContaining('could not join'),
+  );
 });
 
 test.each([
