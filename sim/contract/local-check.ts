@@ -10,7 +10,7 @@ export interface LocalCheck<P extends ProtocolTypes> {
   /** It gets each address, also those of processes that are not live. */
   fails(address: Address, world: World<P>): boolean;
   /** Whether this change of a state can change any result. Default: each change can. */
-  readonly touchedBy?: ((before: P['State'], after: P['State']) => boolean) | undefined;
+  touchedBy?(before: P['State'], after: P['State']): boolean;
   /**
    * The processes for which a step, a start or a stop of this one can change the result. A state is null
    * while the process is not live. Without this function, the engine records whose states `fails` reads.

@@ -26,7 +26,7 @@ export function localProperty<P extends ProtocolTypes>(
     describeProblem(process, problemOf(process, world), 'localProperty');
   const local: LocalCheck<P> = {
     fails: (address, world) => world.alive(address) && findViolation(world.process(address), world) !== null,
-    touchedBy,
+    ...(touchedBy && { touchedBy }),
   };
   return {
     description,
