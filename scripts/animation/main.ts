@@ -18,7 +18,7 @@ const RESULT_MS = 3000;
 writeAnimation('docs/pictures/dashboard.svg', film('scenarios/demo/chord.yaml'));
 writeAnimation('docs/pictures/indexes.svg', film('scenarios/demo/superpeer.yaml'));
 writeAnimation('docs/pictures/story.svg', film('scenarios/start/chord.yaml', 19_000_000, 33_000_000));
-writeAnimation('docs/pictures/churn.svg', film('scenarios/chord-churn.yaml', 148_500_000, 158_900_000));
+writeAnimation('docs/pictures/churn.svg', film('scenarios/chord-churn.yaml', 172_500_000, 185_000_000));
 
 function film(file: string, fromUs = 0, untilUs = Infinity): readonly TimedFrame[] {
   const clock = new CastClock();

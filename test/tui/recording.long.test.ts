@@ -94,6 +94,13 @@ describe.skipIf(!hasTmux)('on a terminal', () => {
     });
   });
 
+  it('a lecture opens without the description, which has the answers to its questions', async () => {
+    await onTerminal(`${SIM} replay lectures/chord-replicas`, SMALL, async (terminal) => {
+      const screen = await terminal.until(says('A recorded lecture.', '‖ paused'));
+      expect(screen).not.toMatch(/old version|goes to 38|stale/);
+    });
+  });
+
   it('a recording that was changed is said to differ, where, and the command exits 3', async () => {
     const path = at('changed.recording');
     const original = readFileSync('scenarios/lessons/gossip-zombie.recording', 'utf8');

@@ -168,7 +168,10 @@ function countExpectations(expectations: readonly ExpectationStatus[]): string {
 }
 
 export function Expectations({ page, act }: SidePanelProps) {
-  const { expectations, warnings } = page;
+  const { warnings, lecture } = page;
+  // What a scenario expects would answer the questions of a lecture. So until its end, only failures are listed.
+  const isHidden = lecture !== null && lecture.boundary !== 'end of lecture';
+  const expectations = page.expectations.filter(({ rating }) => !isHidden || rating === 'wrong' || rating === 'shown');
   if (expectations.length + warnings.length === 0) return null;
   return (
     <section className="expected">

@@ -244,3 +244,10 @@ test.skipIf(executablePath === undefined)('a question keeps its lines, as a note
   await tab.page.keyboard.press('Space');
   expect((await tab.page.locator('.lecture-question').innerText()).trim().split('\n')).toEqual(lines);
 });
+
+test.skipIf(executablePath === undefined)('a lecture opens without the answers to its questions', async () => {
+  const tab = await newTab(await sharedBrowser());
+  await open(tab, await written('lectures/chord-replicas', folder));
+  await tab.page.getByText('A recorded lecture').first().waitFor();
+  expect(await tab.page.locator('body').innerText()).not.toMatch(/old version|goes to 38|stale/);
+});

@@ -60,7 +60,7 @@ describe.skipIf(executablePath === undefined)('the start page', () => {
     expect(y + height).toBeLessThanOrEqual(720);
     const links = await lectures.getByRole('link').evaluateAll((all) => all.map(({ href }) => href));
     expect(links.map((link) => /lectures\/([a-z]+)/.exec(link)?.[1]).join()).toBe(
-      'chord,chord,supernode,superpeer,news,gossip',
+      'chord,chord,chord,supernode,superpeer,news,gossip',
     );
   });
 
