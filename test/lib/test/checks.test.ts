@@ -102,3 +102,7 @@ describe('a property with a memory', () => {
     expect(() => start(forgetful).finish()).toThrow(/knows.*observe returned nothing/);
   });
 });
+
+test('a built-in system without added checks stays itself, so that its runs need not be strict', () => {
+  expect(withChecks(gossip, [['all up to date']])).toBe(gossip);
+});
