@@ -41,12 +41,14 @@ function describeRepeating({ name, began, ended, firings }: FaultSpan, simulatio
   return ended === null ? [start] : [start, toLine('ended', ended, `ended: ${name}`)];
 }
 
-function describeEnd({ name, ended, firings }: FaultSpan, simulation: Simulation): readonly FaultLine[] {
-  const last = firings.at(-1);
-  if (ended === null || last === undefined || last.isEndedByAction) return [];
-  const { endedBy = '' } = FAULTS[last.kind] ?? {};
-  const subject = endedBy === 'heal' || endedBy === '' ? name : describeHit(last, textContextOf(simulation));
-  return [toLine('ended', ended, `${ENDINGS[endedBy] ?? 'ended'}: ${subject}`)];
+/** An aimed crash has one firing for each victim. */
+function describeEnd({ name, firings }: FaultSpan, simulation: Simulation): readonly FaultLine[] {
+  return firings.flatMap((firing) => {
+    if (firing.ended === null || firing.isEndedByAction) return [];
+    const { endedBy = '' } = FAULTS[firing.kind] ?? {};
+    const subject = endedBy === 'heal' || endedBy === '' ? name : describeHit(firing, textContextOf(simulation));
+    return toLine('ended', firing.ended, `${ENDINGS[endedBy] ?? 'ended'}: ${subject}`);
+  });
 }
 
 /** A fault within churn may have the same repair as the churn. */

@@ -29,7 +29,7 @@ export interface FaultSpan {
 export function listFaultSpans(simulation: Simulation): readonly FaultSpan[] {
   const byFault = Map.groupBy(simulation.observers.faultLog.firings, ({ fault }) => fault);
   const spans = [...byFault.values()].map((firings) => toSpan(firings, simulation));
-  const returns = spans.flatMap((span) => toReturn(span, simulation));
+  const returns = spans.flatMap((span) => toReturns(span, simulation));
   return [...spans, ...returns].sort((a, b) => a.began.us - b.began.us);
 }
 
@@ -49,14 +49,25 @@ function toSpan(firings: readonly Firing[], simulation: Simulation): FaultSpan {
   return { ...span, ended: lasts ? null : change, lastUs: change.us, lasts };
 }
 
-function toReturn(span: FaultSpan, simulation: Simulation): readonly FaultSpan[] {
-  const { repeats, ended, firings } = span;
-  if (repeats || ended === null) return [];
-  const [firing] = firings;
-  const name = isEndedByRestart(firing.kind)
-    ? `restart ${describeHit(firing, textContextOf(simulation))}`
-    : `end of ${span.name}`;
-  return [{ name, repeats, isReturn: true, began: ended, ended: null, lastUs: ended.us, lasts: false, firings: [] }];
+function toReturns(span: FaultSpan, simulation: Simulation): readonly FaultSpan[] {
+  if (span.repeats) return [];
+  return span.firings.flatMap((firing) => {
+    const { kind, ended } = firing;
+    if (ended === null) return [];
+    const name = isEndedByRestart(kind)
+      ? `restart ${describeHit(firing, textContextOf(simulation))}`
+      : `end of ${span.name}`;
+    return {
+      name,
+      repeats: false,
+      isReturn: true,
+      began: ended,
+      ended: null,
+      lastUs: ended.us,
+      lasts: false,
+      firings: [],
+    };
+  });
 }
 
 /** Without its duration, which has a column, and with the processes that it has drawn. */

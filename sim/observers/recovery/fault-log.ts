@@ -62,8 +62,10 @@ export class FaultLog<P extends ProtocolTypes> extends RunReader<P> implements O
     const isLasting = isOfNetwork || kind === 'pause' || hitsDisk;
     const firing = { fault, kind, targets, isOfNetwork, isLasting, began: this.now, ended: null };
     this.firingLog.push(firing);
-    if (fault !== BY_CHURN && this.isInEffect(firing))
-      this.open = [...this.open.filter((index) => this.firings[index].fault !== fault), this.firings.length - 1];
+    if (fault === BY_CHURN || !this.isInEffect(firing)) return;
+    // An aimed crash fires once for each victim, and each has its own restart.
+    const isReplaced = (index: number) => this.firings[index].fault === fault && (repeats || !isEndedByRestart(kind));
+    this.open = [...this.open.filter((index) => !isReplaced(index)), this.firings.length - 1];
   }
 
   onOperation(record: OperationRecord<P>): void {

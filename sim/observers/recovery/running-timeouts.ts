@@ -11,7 +11,7 @@ import { hasHarmfulDisk } from './lasting-faults.ts';
 export const RUNNING_TIMEOUT = 'a request that the fault has delayed may still time out';
 
 /** What delays messages between two disturbances. */
-interface Obstacles {
+export interface Obstacles {
   /** The processes that are paused, or wait for their disk. */
   readonly stalled: ReadonlySet<Address>;
   /** For each partition: the index of each process's side. */

@@ -106,3 +106,12 @@ test('a fault is not detected when its victim is given up after another fault', 
     { at: 20s, crash: n3 }]`);
   expect(incidents.map(({ detectedUs }) => detectedUs !== null)).toEqual([false, true]);
 });
+
+test('each victim of an aimed crash has its own restart, and the row begins with the first', () => {
+  const { incidents, transcript } = report(`${RING},
+    faults: { at: 5s, crash: { nodes: [n0, n3], when: received, within: 5s, restart: after 30s } }`);
+  expect(incidents[1].beganUs).toBe(incidents[0].beganUs + 30 * SECOND);
+  expect(incidents[1].faults[0]).toMatch(/^restart n[03]$/);
+  const ends = transcript.faultLines.filter(({ kind }) => kind === 'ended').map(({ what }) => what);
+  expect(ends.toSorted()).toEqual(['restarted: n0', 'restarted: n3']);
+});
