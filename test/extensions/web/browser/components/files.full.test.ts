@@ -54,7 +54,7 @@ describe.skipIf(executablePath === undefined)('a page', () => {
     expect(lines[0]).toBe('id,operation,node,start_us,end_us,latency_us,verdict,right,question,answer,why');
     expect(lines.at(-2)).toContain(
       ',read,ana,10000000,11005000,1005000,duplicate,false,' +
-        'read the unread news of sport,"""Rain stops the race"" by luis",' +
+        'read the unread news of sport,commission2: 1 item,' +
         '"delivers ""Rain stops the race"" as unread, but ana has received it before"',
     );
   });
