@@ -25,7 +25,8 @@ const SYSTEMS = {
     options: ['', 'config.standby=true', 'config.agents=2 config.healthAtRequest=true'],
   },
   gossip: {
-    scenario: 'variant: hardened, duration: 200s, workload: { whoHas: { rate: 5/s, from: 160s } }',
+    scenario:
+      'variant: hardened, config: { strategy: described }, duration: 200s, workload: { whoHas: { rate: 5/s, from: 160s } }',
     options: ['', 'config.strategy=push-pull', 'config.strategy=rumor', 'config.topology=ring', 'config.topology=grid'],
   },
 };
