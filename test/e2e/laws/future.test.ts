@@ -50,6 +50,7 @@ describe.each(SEEDS.map((seed) => drawCase(seed)))(
 test('a later limit of bandwidth changes no earlier timeout, and uploads succeed while it lasts', () => {
   const scenario = {
     ...drawCase(5).scenario,
+    seed: 1,
     variant: 'paper',
     nodes: 8,
     duration: '3m',
