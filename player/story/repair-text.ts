@@ -36,8 +36,10 @@ export function describeLatestRepair(simulation: Simulation, toldUs: number | nu
 function describeState({ repair, properties, state }: Incident, simulation: Simulation): string | null {
   const { inOrder = [], headlines } = simulation.plan.system;
   const clauses = headlines?.properties[inOrder.find((name) => properties.includes(name)) ?? ''];
-  if (clauses !== undefined) return repair === 'done' ? clauses.restored : describePresentDamage(simulation);
-  return properties.length > MAX_NAMED ? `${properties.length} properties hold again` : state;
+  if (clauses === undefined)
+    return properties.length > MAX_NAMED ? `${properties.length} properties hold again` : state;
+  if (repair !== 'done') return describePresentDamage(simulation);
+  return clauses.describeRestored?.(simulation.world, simulation.judged) ?? clauses.restored ?? null;
 }
 
 /** What is broken now, as a clause. Null if nothing is, or if the system does not say what. */

@@ -53,9 +53,10 @@ export function highlightText(row: EventRow, { texts }: ViewModel): string {
   return row.kind === 'restored' ? `"${row.label}" holds` : texts.marker(row);
 }
 
-/** Under churn, other nodes come and go during a story. */
+/** The repair of an earlier fault would read as that of this one. Under churn, other nodes come and go too. */
 export function isPartOfStory(row: EventRow, view: ViewModel): boolean {
   const { kind, sinceUs = 0, about = '' } = view.story ?? {};
+  if (kind === 'fault') return row.timeUs >= sinceUs;
   return kind !== 'churn' || (row.timeUs >= sinceUs && mentions(highlightText(row, view), about));
 }
 

@@ -45,5 +45,5 @@ export function describeSplitIndex<P extends ProtocolTypes>(
   const share = (size: number) => `${formatNumber(size)} of ${counted(all, 'file')}`;
   if (sides.length > 2)
     return `the index is split: no side lists more than ${share(Math.max(...keys.map(({ size }) => size)))}`;
-  return `the index is split: ${sides[0].name} lists ${share(keys[0].size)}, ${sides[1].name} ${formatNumber(keys[1].size)}`;
+  return `the index is split: ${sides[0].name} lists ${share(keys[0].size)}, and ${sides[1].name} lists ${formatNumber(keys[1].size)}`;
 }

@@ -13,7 +13,9 @@ export interface Headlines<P extends ProtocolTypes = ProtocolTypes, J = unknown>
 
 export interface PropertyClauses<P extends ProtocolTypes, J> {
   /** What is so once the property holds again. */
-  readonly restored: string;
+  readonly restored?: string;
+  /** In place of `restored`, if that must name a process. */
+  describeRestored?(world: World<P>, judgeState: J): string;
   /** What is wrong while it is false. Default: the message of its violation, which must then dump no state. */
   describeDamage?(violation: Violation, world: World<P>, judgeState: J): string;
 }

@@ -64,7 +64,7 @@ function describeLag(own: Table<NewsRow>, committed: Table<NewsRow>): Rows {
   if (committed.size === 0) return [countItems(committed)];
   if (lacking === 0) return [say(committed.size === 1 ? 'has the 1 item' : `has all ${all}`), say('up to date')];
   const count = formatNumber(lacking);
-  return [`lacks ${count} of ${all}`, `lacks ${counted(lacking, 'item')}`, `lacks ${count}`].map((text) =>
+  return [`${counted(lacking, 'item')} not copied`, `${count} not copied`, `lacks ${count}`].map((text) =>
     say(text, 'wrong'),
   );
 }

@@ -6,7 +6,9 @@ import type { NewsTypes, NewsWorld } from '../types.ts';
 
 export const headlines: Headlines<NewsTypes, JudgeState> = {
   properties: {
-    'a primary is running': { restored: 'a database is the primary again' },
+    'a primary is running': {
+      describeRestored: (world, { primary }) => `${world.process(primary).name} is now the primary`,
+    },
     'an agent is running': { restored: 'an agent runs again' },
     'every area is served': { restored: 'each area has a service again' },
     'every service responds': { restored: 'the services and the database respond again' },
@@ -30,7 +32,6 @@ function describeSides(sides: readonly NetworkSide[], world: NewsWorld): string 
   if (primaries.length === 0) return 'no side has a primary database';
   if (writers.length === 0) return 'no database can commit';
   if (writers.length > 1) return 'two databases act as the primary, and both commit';
-  return primaries.length === 1
-    ? `only ${writers[0].side} has a database that can commit`
-    : `two databases act as the primary, but only that of ${writers[0].side} can commit`;
+  const only = `only the database on ${writers[0].side} can commit`;
+  return primaries.length === 1 ? only : `${only}; the old primary cannot`;
 }

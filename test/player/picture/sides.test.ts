@@ -64,7 +64,7 @@ describe('a ring', () => {
   test('of many peers calls each of those its owner, and the key nothing else', () => {
     const text = "system: chord\nnodes: 16\nduration: 2m\nfaults: [{ at: 1s, partition: ['0-6', rest] }]";
     const picture = open(text, '90s').picture().plain();
-    expect(picture.match(/owns \d+|owner/g)).toHaveLength(2);
+    expect(picture.match(/owns( \d+)?/g)).toHaveLength(2);
     expect(picture).not.toContain('asks');
   });
 

@@ -15,13 +15,23 @@ test.each([
   [RING, '[[2, 9, 16], [23, 36, 45], rest]', '30s', /^The ring has split in three: key \d+ has three owners\.$/],
   [RING, '[[2, 9, 16, 23], rest]', '45s', /^Two rings remain: key \d+ has two owners\.$/],
   [RING, '[[2], [9], [16], [23], rest]', '30s', /^The network has 5 sides\.$/],
-  [NEWS, '[[user1], rest]', '30s', /^Only side B has a database that can commit\.$/],
+  [NEWS, '[[user1], rest]', '30s', /^Only the database on side B can commit\.$/],
   [NEWS, '[[database], rest]', '5.001s', /^No database can commit\.$/],
-  [NEWS, '[[database], rest]', '30s', /^Two databases act as the primary, but only that of side B can commit\.$/],
+  [NEWS, '[[database], rest]', '30s', /^Only the database on side B can commit; the old primary cannot\.$/],
   [GOSSIP, '[[a], rest]', '5.001s', /^The peers still trust their lists from another side\.$/],
   [GOSSIP, '[[a], rest]', '30s', /^Each side has forgotten the files of the other peers\.$/],
-  [indexed('supernode'), '[[s, a], rest]', '6s', /^The index is split: side A lists 2 of 3 files, side B 1\.$/],
-  [indexed('superpeer'), '[[s, a], rest]', '6s', /^The index is split: side A lists 2 of 3 files, side B 1\.$/],
+  [
+    indexed('supernode'),
+    '[[s, a], rest]',
+    '6s',
+    /^The index is split: side A lists 2 of 3 files, and side B lists 1\.$/,
+  ],
+  [
+    indexed('superpeer'),
+    '[[s, a], rest]',
+    '6s',
+    /^The index is split: side A lists 2 of 3 files, and side B lists 1\.$/,
+  ],
   [indexed('supernode'), '[[a], rest]', '6s', /^Side A has no supernode\.$/],
 ])('%#: the headline says what the sides have become', (system, sides, time, sentence) => {
   const fault = `{ at: 5s, partition: { between: ${sides}, for: 30s } }`;
