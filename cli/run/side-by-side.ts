@@ -50,15 +50,7 @@ export async function runSideBySide(loaded: LoadedExperiment, options: RunOption
   const { runs, ending } = isShown
     ? await show(experiment, attempt, options, shell)
     : await simulate(new Runs(experiment, attempt), options, shell);
-  // Some runs may be a step ahead of the others.
-  runs.advance(
-    Math.max(
-      0,
-      ...runs.tracks.map(({ readings, simulation }) =>
-        Math.max(readings.length - 1, Math.ceil(simulation.nowUs / runs.stepUs)),
-      ),
-    ),
-  );
+  runs.align();
   const cutShort = ending === 'quit' ? 'stopped' : 'interrupted';
   const reports = runs.tracks.map(({ simulation }, index) =>
     attempt(index, () => reportOf(simulation, { ...sources[index], title: sources[index].shows, cutShort })),

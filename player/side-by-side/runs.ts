@@ -29,6 +29,8 @@ export interface Experiment {
 export type Attempt = <T>(run: number, work: () => T) => T;
 
 const MAX_STEPS = 1000;
+/** The steps that one run takes before the next run's turn. Each turn begins with cold processor caches. */
+const MAX_TURN = 16;
 
 /** The smallest of 1, 2, 5, 10, 20, … microseconds that is not less. */
 function roundUpStepUs(leastUs: number): number {
@@ -47,6 +49,8 @@ export class Runs {
   needless: TimedInjection | null = null;
   /** One for each run, as soon as `ready` is 0. */
   tracks: Track[] = [];
+  /** The step that some runs may have reached already. It is `ready` when all have. */
+  private goal = -1;
   private fairness: Fairness | null = null;
   private readonly attempt: Attempt;
 
@@ -73,18 +77,36 @@ export class Runs {
   /** Simulates until all runs have reached this step. @returns false if the time was up before. */
   advance(step: number, isTimeUp: () => boolean = () => false): boolean {
     while (this.ready < step) {
-      const timeUs = this.timeOf(this.ready + 1);
-      for (const [index, { plan, limitUs }] of this.experiment.runs.entries()) {
-        if (this.tracks[index]?.readings.length > this.ready + 1) continue;
-        this.tracks[index] ??= this.attempt(index, () => new Track(plan, limitUs));
-        if (!this.attempt(index, () => this.tracks[index].advance(timeUs, isTimeUp)) || isTimeUp()) return false;
-      }
-      this.ready++;
+      if (this.goal === this.ready) this.goal = this.chooseGoal(step);
+      if (!this.experiment.runs.every((_, run) => this.bringToGoal(run, isTimeUp))) return false;
+      this.ready = this.goal;
+      const timeUs = this.timeOf(this.ready);
       for (const injection of this.injections) if (injection.timeUs === timeUs) this.carryOut(injection);
       this.fairness ??= new Fairness(this.tracks);
       this.fairness.update(timeUs);
     }
     return true;
+  }
+
+  /** Lets all runs catch up with the furthest. */
+  align(): void {
+    this.advance(Math.max(0, this.goal));
+  }
+
+  private chooseGoal(step: number): number {
+    const injected = this.injections.map(({ timeUs }) => this.stepAt(timeUs)).filter((each) => each > this.ready);
+    return this.ready < 0 ? 0 : Math.min(step, this.ready + MAX_TURN, ...injected);
+  }
+
+  private bringToGoal(run: number, isTimeUp: () => boolean): boolean {
+    const { plan, limitUs } = this.experiment.runs[run];
+    return this.attempt(run, () => {
+      this.tracks[run] ??= new Track(plan, limitUs);
+      const track = this.tracks[run];
+      while (track.readings.length <= this.goal)
+        if (!track.advance(this.timeOf(track.readings.length), isTimeUp) || isTimeUp()) return false;
+      return true;
+    });
   }
 
   /** As in one run, later injections are dropped. Runs that are beyond this step begin again. */
@@ -93,7 +115,7 @@ export class Runs {
     const injection = { action, label: actionLabel(action), entry: toScriptEntry(action), timeUs };
     this.injections = [...this.injections.filter((each) => each.timeUs <= timeUs), injection];
     this.needless = null;
-    if (this.ready !== step || this.tracks.some(({ readings }) => readings.length > step + 1)) this.restart();
+    if (this.ready !== step || this.goal !== step) this.restart();
     else {
       this.carryOut(injection);
       this.fairness?.update(timeUs);
@@ -123,6 +145,7 @@ export class Runs {
 
   private restart(): void {
     this.ready = -1;
+    this.goal = -1;
     this.tracks = [];
     this.fairness = null;
   }

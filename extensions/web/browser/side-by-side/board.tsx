@@ -9,7 +9,7 @@ const CLASSES = ['correct', 'wrong', 'noResult'] as const;
 /** The facts of a row that fit a projector. The others are behind "More". */
 const SHOWN_FACTS = 3;
 /** One failure among many requests must still be visible. */
-const LEAST_PERCENT = 18;
+const LEAST_PERCENT = { wrong: 20, noResult: 35 };
 
 const joinSentences = (sentences: readonly string[]) => sentences.map(tRun).join(' ');
 
@@ -117,7 +117,11 @@ function drawCell(cell: Cell, index: number) {
     <span key={index}>
       {(kind === 'correct' || kind === 'open') && <i className={kind} />}
       {failures.map((name) => (
-        <i key={name} className={name} style={{ height: `${Math.max(LEAST_PERCENT, (100 * cell[name]) / ended)}%` }} />
+        <i
+          key={name}
+          className={name}
+          style={{ height: `${Math.max(LEAST_PERCENT[name], (100 * cell[name]) / ended)}%` }}
+        />
       ))}
     </span>
   );

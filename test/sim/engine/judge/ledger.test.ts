@@ -1,9 +1,12 @@
 import { describe, expect } from 'vitest';
 import { z } from 'zod';
+import { indices } from '../../../../sim/base/collections.ts';
 import { defineMachine, defineSystem, SECOND, settings } from '../../../../sim/protocol.ts';
 import { reportOf } from '../../../../sim/report/report.ts';
 import { resultOf, sumRequests } from '../../../../sim/report/requests.ts';
 import { Simulation } from '../../../../sim/simulation/simulation.ts';
+import { scenarioForSeed } from '../../../../sim/tools/hunt/variation/swarm.ts';
+import { hunted } from '../../../support/cli/commands.ts';
 import { loadText, SYSTEMS } from '../../../support/load-text.ts';
 import { fc, test } from '../../../support/property.ts';
 
@@ -239,4 +242,14 @@ describe('a scenario is refused', () => {
     const bounds = [{ 'searches good': '100%' }, { 'searches unserved': 0 }, { 'downloads stale': 0 }];
     expect(loadText(JSON.stringify({ ...base, expect: bounds })).ok).toBe(true);
   });
+});
+
+test('each variation of a hunt keeps the publications', () => {
+  const text = 'system: chord\nnodes: 4\nduration: 30s\nworkload: [{ publishFile: 1/s }, { request: 2/s }]';
+  const base = hunted(text);
+  const workloads = indices(20).map((seed) =>
+    JSON.stringify(scenarioForSeed(base, String(seed + 1), SYSTEMS).workload),
+  );
+  expect(workloads.filter((workload) => !workload.includes('publishFile'))).toEqual([]);
+  expect(workloads.some((workload) => !workload.includes('request'))).toBe(true);
 });
