@@ -56,7 +56,7 @@ export interface Board {
 
 export interface BoardRow {
   readonly label: string;
-  /** What the label leaves out: the variant, or else the system. */
+  /** Empty if the label names it. */
   readonly variant: string;
   /** One for each side of a partition, or else one for all clients. */
   readonly strips: readonly Strip[];
@@ -232,20 +232,22 @@ function buildRow(label: string, moment: Moment, { phases, own, plans }: RowCont
     };
   });
   const failures = describeFailures(counted, nowUs, plan);
+  const earlier = describeEarlier(requests, faultUs, nowUs, countRequests(counted, nowUs));
   const hasBroken = simulation.breakdown !== null && nowUs === simulation.nowUs;
   return {
     label,
-    variant: label.split(', ').includes(plan.variant) ? plan.system.name : plan.variant,
+    variant: label.split(', ').includes(plan.variant) ? '' : plan.variant,
     strips,
     period,
     measured: countRequests(inWindow(measuredTime(plan)), nowUs),
     facts: [
       ...(hasBroken ? [`A contract violation ended this run at ${formatTime(nowUs)}.`] : []),
       ...own,
+      ...earlier.standing,
       ...faults.victims,
       ...failures.slice(0, 1),
       ...describeVariant(plan, plans),
-      ...describeEarlier(requests, faultUs, nowUs),
+      ...earlier.others,
       ...(sides === null
         ? describeLastFailure(requests, faultUs, nowUs)
         : describeServers(sides.split, names, simulation)),
@@ -266,7 +268,9 @@ function describeSubject({ factors, runs }: Experiment): string {
   const [factor] = factors;
   if (factors.length > 1) return `${runs.length} runs by ${factors.join(', ')}`;
   const isNoun = ['system', 'variant', 'fault', 'seed'].includes(factor);
-  return isNoun ? `${runs.length} ${factor}s` : `${runs.length} values of ${factor}`;
+  const what = isNoun ? `${runs.length} ${factor}s` : `${runs.length} values of ${factor}`;
+  const system = findCommon(runs.map(({ plan }) => plan.system.name));
+  return system === null ? what : `${what} in the system ${system}`;
 }
 
 function describeDifferences({ differsFromUs }: Runs, nowUs: number): readonly string[] {
@@ -285,12 +289,8 @@ function describeMeanings(plans: readonly Plan[]): Board['meanings'] {
   const boundsUs = plans.flatMap((plan) => plan.workload.map(({ operation }) => overdueAfterUs(plan, operation)));
   const boundUs = findCommon(boundsUs) ?? Infinity;
   return {
-    wrong: plans.every(({ system }) => hasLedger(system))
-      ? 'the client was told something false'
-      : "by the system's own judge",
+    wrong: plans.every(({ system }) => hasLedger(system)) ? 'a false answer' : 'by its own judge',
     noResult:
-      boundUs < Infinity
-        ? `an admitted failure, or no response within ${formatDuration(boundUs)}`
-        : 'an admitted failure, or no response',
+      boundUs < Infinity ? `an error, or no response in ${formatDuration(boundUs)}` : 'an error, or no response',
   };
 }

@@ -14,7 +14,7 @@ import { wasOvertaken } from './strip.ts';
 import { resultAt, type TrackedRequest } from './track.ts';
 
 const OF_LEDGER: Readonly<Record<string, string>> = {
-  denied: '"no such file" for a published file',
+  denied: 'a false "no such file"',
   misdirected: 'it named a peer that was out of reach',
   superseded: 'it gave an old version',
   unpublished: 'it gave something that nobody had published',
@@ -25,7 +25,6 @@ const OF_LEDGER: Readonly<Record<string, string>> = {
 
 /** After this long without a failure, a row says when its last one was. */
 const QUIET_US = 10 * SECOND;
-const MAJORITY = 2 / 3;
 const NOTABLE_SHARE = 0.05;
 
 export function countRequests(requests: readonly TrackedRequest[], nowUs: number): RequestCounts {
@@ -45,11 +44,9 @@ export function describeFailures(requests: readonly TrackedRequest[], nowUs: num
   });
   return [...byReason]
     .sort(([, a], [, b]) => b.length - a.length)
-    .map(([text, own], index) => {
+    .map(([text, own]) => {
       const all = counts[resultAt(own[0], nowUs).class];
-      // The first may be the only one on the screen, and must not pass for the reason of all.
-      const isMinority = index === 0 && own.length < MAJORITY * all;
-      return `${formatNumber(own.length)}${isMinority ? ` of ${formatNumber(all)}` : ''} ${text}`;
+      return `${formatNumber(own.length)}${own.length < all ? ` of the ${formatNumber(all)}` : ''} ${text}`;
     });
 }
 
@@ -66,21 +63,26 @@ function isFailure(request: TrackedRequest, nowUs: number): boolean {
   return name === 'wrong' || name === 'noResult';
 }
 
-/** A flaw that was there before is not the fault's. */
+/**
+ * A flaw that was there before is not the fault's.
+ * @returns as `standing` the failures that were at least half as frequent as in the row's period.
+ */
 export function describeEarlier(
   requests: readonly TrackedRequest[],
   faultUs: number,
   nowUs: number,
-): readonly string[] {
-  if (faultUs > nowUs) return [];
-  const counts = countRequests(
-    requests.filter((each) => each.startUs < faultUs && !wasOvertaken(each, faultUs)),
-    nowUs,
-  );
-  const failures: readonly EndedClass[] = ['wrong', 'noResult'];
-  return failures
-    .filter((name) => counts[name] > 0)
-    .map((name) => `Before the fault: ${formatPercent(counts[name], counts.total)} ${CLASS_NAMES[name]}.`);
+  later: RequestCounts,
+) {
+  const earlier =
+    faultUs > nowUs ? [] : requests.filter((each) => each.startUs < faultUs && !wasOvertaken(each, faultUs));
+  const counts = countRequests(earlier, nowUs);
+  const failures = (['wrong', 'noResult'] as const).filter((name) => counts[name] > 0);
+  const isStanding = (name: EndedClass) => 2 * counts[name] * later.total >= later[name] * counts.total;
+  const share = (name: EndedClass) => `${formatPercent(counts[name], counts.total)} ${CLASS_NAMES[name]}`;
+  return {
+    standing: failures.filter(isStanding).map((name) => `Already ${share(name)} before the fault.`),
+    others: failures.filter((name) => !isStanding(name)).map((name) => `Before the fault: ${share(name)}.`),
+  };
 }
 
 /** It says nothing about repairs: only about what clients got. */
@@ -132,7 +134,8 @@ export function describeTraits(runs: readonly VariedRun[]): readonly string[] {
     const differing = [...Map.groupBy(values, ({ trait }) => trait)].filter(([, { length }]) => length < group.length);
     const byRuns = Map.groupBy(differing, ([, having]) => having.map(({ label }) => label).join('; '));
     return [...byRuns].map(
-      ([labels, traits]) => `Traits only in ${labels}: ${traits.map(([trait]) => trait).join(', ')}.`,
+      ([labels, traits]) =>
+        `Only ${labels} has these traits (feature flags): ${traits.map(([trait]) => trait).join(', ')}.`,
     );
   });
 }

@@ -1,6 +1,7 @@
 /** What has happened to a run, in terms of hosts, which are the same in all systems. */
 
 import { formatNumber } from '../../sim/base/format.ts';
+import type { ProcessView } from '../../sim/contract/world.ts';
 import { BY_CHURN } from '../../sim/engine/observer.ts';
 import type { Simulation } from '../../sim/index.ts';
 import type { Firing } from '../../sim/observers/recovery/fault-log.ts';
@@ -95,7 +96,7 @@ function describeSpared(crashes: readonly Firing[], simulation: Simulation): rea
   if (crashes.length === 0) return [];
   const hit = new Set(crashes.flatMap(({ targets }) => targets));
   const roles = [...groupServers(simulation)].filter(([, all]) => all.length === 1 && !hit.has(all[0].address));
-  return roles.length === 0 ? [] : [`Not hit: its only ${formatList(roles.map(([role]) => role))}.`];
+  return roles.length === 0 ? [] : [`The crash missed its only ${roles.map(([role]) => role).join(' and ')}.`];
 }
 
 /** By role. */
@@ -107,16 +108,17 @@ export function groupServers(simulation: Simulation) {
   );
 }
 
-function describeVictims({ targets }: Firing, { world }: Simulation): readonly string[] {
+function describeVictims({ targets }: Firing, { world, plan }: Simulation): readonly string[] {
   const byHost = Map.groupBy(
     targets.map((address) => world.process(address)),
     ({ host }) => host,
   );
+  const peerRole = findPeerRole(plan.system);
+  const nameProcess = ({ role, name }: ProcessView) =>
+    role === name ? name : `${role === peerRole ? 'client' : role} ${name}`;
   // A process without a host of its own is named in the sentence about the fault.
   const shared = [...byHost].filter(([host, processes]) => processes.some(({ name }) => name !== host));
-  return shared
-    .slice(0, MAX_SENTENCES)
-    .map(([host, processes]) => `Ran on ${host}: ${formatList(processes.map(({ name }) => name))}.`);
+  return shared.slice(0, MAX_SENTENCES).map(([host, all]) => `${host} ran ${formatList(all.map(nameProcess))}.`);
 }
 
 /** The hosts west-1 and west-2 are "west". Otherwise the sides have the letters that the pictures give them. */

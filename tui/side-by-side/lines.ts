@@ -5,16 +5,16 @@ import { type Mark, markCell } from '../../player/side-by-side/strip.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import { CLASS_NAMES, ENDED_CLASSES } from '../../sim/report/requests.ts';
-import { type Line, muted, plain, strong, styled, warn, wrapSpans } from '../screen/spans.ts';
+import { type Line, muted, plain, spansWidth, strong, styled, warn, wrapSpans } from '../screen/spans.ts';
 import { ACCENT, BAD, bold, GOOD, inverted, MUTED, PLAIN, type Span, STRONG } from '../screen/style.ts';
 import { pad, widthOf, wrap, wrapWithin } from '../screen/width.ts';
 
 /** A label, with the cursor before it. Longer ones are cut. */
 const LABEL_COLUMNS = { least: 11, most: 22 };
-const SIDE_COLUMNS = 6;
+const SIDE_COLUMNS = 5;
 /** Red and blue: the colour of warnings is too near to red. */
 const STYLES = { correct: GOOD, wrong: bold(BAD), noResult: bold(ACCENT) };
-const WIDTHS = { correct: 7, wrong: 6, noResult: 10, total: 5 };
+const WIDTHS = { correct: 7, wrong: 6, noResult: 10, total: 6 };
 const SHARE_COLUMNS = Object.values(WIDTHS).reduce((a, b) => a + b);
 /** From this share on, the ring of "no result" is a capital. */
 const MANY = 1 / 3;
@@ -51,14 +51,14 @@ export class BoardLines {
       wrap(texts.join(' '), this.columns - 1).map((line) => [plain(' '), paint(line)]);
     const names = this.joinPhases((index) => [muted(pad(phases[index].name, phases[index].cells))]);
     const heads = ENDED_CLASSES.map((name) =>
-      styled(pad(name === 'correct' && !isJudged ? 'ended' : CLASS_NAMES[name], WIDTHS[name], 'right'), STYLES[name]),
+      styled(pad(name === 'correct' && !isJudged ? 'done' : CLASS_NAMES[name], WIDTHS[name], 'right'), STYLES[name]),
     );
     const margin = plain(' '.repeat(this.indent));
     return [
       ...sentences(faults, strong),
       ...sentences(conditions, isFair ? muted : warn),
       [margin, muted(this.drawRuler()), plain(pad(period, SHARE_COLUMNS, 'right'))],
-      [margin, ...names, ...heads, muted(pad('of', WIDTHS.total, 'right'))],
+      [margin, ...names, ...heads, muted(pad('ended', WIDTHS.total, 'right'))],
     ];
   }
 
@@ -80,12 +80,19 @@ export class BoardLines {
       strong(isSelected ? '▸' : ' '),
       styled(pad(row.label, labelColumns - 1), isSelected ? inverted(STRONG) : STRONG),
     ];
-    const variant = [muted(pad(` ${row.variant}`, labelColumns))];
+    const variant = [muted(pad(row.variant === '' ? '' : `(${row.variant})`, labelColumns))];
     const blank = [plain(' '.repeat(labelColumns))];
     const strips = row.strips.map((strip, index) => [...([label, variant][index] ?? blank), ...this.drawStrip(strip)]);
+    const gap = plain(' ');
     // Below several strips, the column of the labels is free.
-    const [first, rest] = strips.length === 1 ? [variant, blank] : [[plain('   ')], [plain('   ')]];
-    const facts = selectFacts(row.facts, this.columns - widthOf(first[0][0]), rows - strips.length);
+    const [first, rest] =
+      strips.length === 1
+        ? [
+            [...variant, gap],
+            [...blank, gap],
+          ]
+        : [[plain('   ')], [plain('   ')]];
+    const facts = selectFacts(row.facts, this.columns - spansWidth(first), rows - strips.length);
     const below = facts.length === 0 && strips.length === 1 && rows > 1 ? [''] : facts;
     return [...strips, ...below.map((text, index) => [...(index === 0 ? first : rest), plain(text)])];
   }
@@ -121,11 +128,11 @@ export class BoardLines {
     const kinds = new Set(
       rows.flatMap(({ strips }) => strips.flatMap(({ cells }) => cells.flat().map((cell) => markCell(cell).kind))),
     );
-    const wrong = [styled('▂▄█ wrong', STYLES.wrong), muted(`: ${meanings.wrong}`)];
-    const none = [styled('o O no result', STYLES.noResult), muted(`: ${meanings.noResult}`)];
-    const correct = [styled('   ·', GOOD), muted(isJudged ? ' all correct' : ' all ended')];
+    const wrong = [styled('▂ some █ many: wrong', STYLES.wrong), muted(` (${meanings.wrong})`)];
+    const none = [styled('o some O many: no result', STYLES.noResult), muted(` (${meanings.noResult})`)];
+    const correct = [styled('  ·', GOOD), muted(isJudged ? ' all correct' : ' all done')];
     const both = kinds.has('both') ? [styled('  Ø', STYLES.wrong), muted(' some wrong too')] : [];
-    const open = kinds.has('open') ? [muted('   … waiting')] : [];
+    const open = kinds.has('open') ? [muted('  … waiting, not counted')] : [];
     return [
       [...wrong, ...correct, ...open],
       [...none, ...both],

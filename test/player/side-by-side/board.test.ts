@@ -70,8 +70,11 @@ test('a row says what ran on a host that has crashed', () => {
   const crash = 'faults={ at: 12s, crashHost: west-2 }';
   const { faults, rows, isFair } = play({ chord: [crash], news: [...NEWS, crash] }).at();
   expect(faults).toEqual(['At 0:12, 1 of 4 hosts crashed: west-2.']);
-  expect(rows.map(({ facts }) => facts[0])).toEqual(['Ran on west-2: ben.', 'Ran on west-2: database, agent, ben.']);
-  expect(rows[1].facts).toContain('Not hit: its only gateway, node.');
+  expect(rows.map(({ facts }) => facts[0])).toEqual([
+    'west-2 ran client ben.',
+    'west-2 ran database, agent, client ben.',
+  ]);
+  expect(rows[1].facts).toContain('The crash missed its only gateway and node.');
   expect(isFair).toBe(true);
 });
 
@@ -80,7 +83,9 @@ test('the board names the traits in which runs differ', () => {
   const [[name]] = Object.entries(createExperiment({ a: [] }, text).runs[0].plan.made?.traits ?? {}).filter(
     ([, is]) => is === false,
   );
-  expect(play({ off: [], on: [`traits.${name}=true`] }, text).at().traits).toEqual([`Traits only in on: ${name}.`]);
+  expect(play({ off: [], on: [`traits.${name}=true`] }, text).at().traits).toEqual([
+    `Only on has these traits (feature flags): ${name}.`,
+  ]);
 });
 
 test.each([

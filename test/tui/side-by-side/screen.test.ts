@@ -73,7 +73,7 @@ test('Enter opens the selected run with the same counts, and Esc returns to all 
 test('x crashes a host in all runs, and t takes that back', () => {
   const { press } = open();
   expect(press('0', 'g', ...'0:08', 'enter', 'x')).toMatch(/in all runs at 0:08.*west-2 +ben/s);
-  expect(press('down', 'c', 'right').match(/Ran on west-2: ben/g)).toHaveLength(2);
+  expect(press('down', 'c', 'right').match(/west-2 ran client ben/g)).toHaveLength(2);
   expect(press('t')).toContain('No fault so far.');
 });
 

@@ -15,7 +15,7 @@ const joinSentences = (sentences: readonly string[]) => sentences.map(tRun).join
 
 export function BoardView({ board, onOpen }: { readonly board: Board; readonly onOpen: (run: number) => void }) {
   const { phases, rows, meanings } = board;
-  const names = { correct: board.isJudged ? t('correct') : t('ended'), wrong: t('wrong'), noResult: t('no result') };
+  const names = { correct: board.isJudged ? t('correct') : t('done'), wrong: t('wrong'), noResult: t('no result') };
   return (
     <section
       className="board"
@@ -38,7 +38,7 @@ export function BoardView({ board, onOpen }: { readonly board: Board; readonly o
               {names[name]}
             </b>
           ))}
-          <span>{t('requests')}</span>
+          <span>{t('ended')}</span>
         </div>
       </div>
       {rows.map((row, index) => (

@@ -29,7 +29,7 @@ test('an HTML file shows the rows of the table, opens a run, and injects a fault
   await page.getByLabel('west-2').check();
   await page.getByRole('button', { name: 'Crash' }).click();
   await soon(async () =>
-    expect(await page.locator('.board').textContent()).toContain('Ran on west-2: database, agent, ben.'),
+    expect(await page.locator('.board').textContent()).toContain('west-2 ran database, agent, client ben.'),
   );
   expect(problems).toEqual([]);
 }, 120_000);
