@@ -5,10 +5,11 @@ import type { GossipConfig, GossipSettings } from './config.ts';
 
 export function explainSettings(config: GossipConfig, chosen: GossipSettings, setup: ConfigureSetup): SettingNotes {
   const { strategy, traits, publishers, maxPublishers } = config;
+  const from = strategy === 'described' ? 'config.t3' : 'the variant';
   const isOnce = config.t1Us === null;
   const hasFewerPeers = maxPublishers !== null && maxPublishers > publishers && (config.hasFixedList || !setup.mayGrow);
   return {
-    defaults: [{ key: 'strategy', value: strategy, from: traits.exchangesDigests ? 'the variant' : null }],
+    defaults: [{ key: 'strategy', value: strategy, from: traits.exchangesDigests ? from : null }],
     unused: {
       ...explainUnused('not in this variant', { certificateFor: !traits.deathCertificates }),
       ...explainUnused('only with strategy: described', { t3: strategy !== 'described' }),

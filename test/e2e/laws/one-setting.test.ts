@@ -93,7 +93,7 @@ test.each([
   [
     4,
     'hardened',
-    { updates: 'once' },
+    { strategy: 'push', updates: 'once' },
     { t3: '1s', rumor: { k: 2 }, t4: '1s', t1: '1s', expiry: '5s', suspicion: '5s' },
   ],
 ])(

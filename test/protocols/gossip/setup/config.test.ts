@@ -33,6 +33,10 @@ describe('variants', () => {
     expect(strategies).toEqual(['described', 'push-pull']);
   });
 
+  test('a written t3 asks for the strategy that has activity 3', () => {
+    expect(configOf({ variant: 'hardened', settings: { t3: '1s' } }).strategy).toBe('described');
+  });
+
   test('with one strategy, differ in traits only, and each can be set by itself', () => {
     const settings = { strategy: 'push' };
     const described = configOf({ variant: 'described', settings });
