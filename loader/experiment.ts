@@ -14,7 +14,7 @@ import { chooseScenario } from './find.ts';
 import { type Edits, loadSource, type Source } from './load.ts';
 import { InputError } from './process/errors.ts';
 import { readScenario } from './read.ts';
-import { readScenarioFactors, type VaryOptions, withFactor } from './vary.ts';
+import { isRemoval, parseSetting, readScenarioFactors, type VaryOptions, withFactor } from './vary.ts';
 
 export interface VariedSource extends Source {
   /** Its levels of the factors that have several. */
@@ -43,13 +43,24 @@ export async function loadExperiment(
   const file = chooseScenario(name, context);
   const factors = parseFactors(file, options, context);
   const varied = factors.filter(({ levels }) => levels.length > 1);
+  const given = options.set ?? [];
   const warned = new Set<string>();
-  const warn = (text: string) => void (warned.size < warned.add(text).size && context.warn?.(text));
+  const warn = (text: string) => {
+    if (!warned.has(text)) context.warn?.(text);
+    warned.add(text);
+  };
   const load = async (levels: readonly Level[], more: readonly string[] = []): Promise<VariedSource> => {
     const label = levels.flatMap((level, index) => (varied.includes(factors[index]) ? level.label : [])).join(', ');
     const edits = levels.flatMap((level) => level.edits);
-    // A named level has the edits of `--set` at its end.
-    const set = [...new Set([...(options.set ?? []), ...edits.map(toOverride), ...more].toReversed())].toReversed();
+    // The order is that of a study. A named level repeats the edits of `--set` at its end.
+    const ofLevels = edits.map(toOverride);
+    const first = given.filter((text) => !isRemoval(text) && !ofLevels.includes(text));
+    const set = [
+      ...first,
+      ...new Set(ofLevels.toReversed()).values().toArray().toReversed(),
+      ...given.filter(isRemoval),
+      ...more,
+    ];
     const seed = edits.some(({ path }) => path === 'seed') ? undefined : options.seed;
     const source = await loadSource(
       file,
@@ -66,6 +77,8 @@ export async function loadExperiment(
       levels: Object.fromEntries(factors.map((factor, index) => [factor.name, levels[index].label])),
     };
   };
+  for (const path of listOverridden(given, factors))
+    warn(`warning: --set ${path} has no effect, because --vary sets ${path} for each run\n`);
   const combinations = combineLevels(factors);
   const sources: VariedSource[] = [];
   for (const levels of combinations) sources.push(await load(levels));
@@ -75,6 +88,15 @@ export async function loadExperiment(
   for (const [index, more] of overrides.entries())
     if (more.length > 0) sources[index] = await load(combinations[index], more);
   return { factors: varied.map((factor) => factor.name), sources, defaults: lines };
+}
+
+/** The paths of `--set` to which a factor gives several values. */
+function listOverridden(given: readonly string[], factors: readonly Factor[]): readonly string[] {
+  const countValues = ({ levels }: Factor, path: string) =>
+    new Set(levels.flatMap(({ edits }) => edits.filter((edit) => edit.path === path).map(toOverride))).size;
+  return given
+    .map((text) => parseSetting(text)[0])
+    .filter((path) => factors.some((factor) => countValues(factor, path) > 1));
 }
 
 /** In the order of a study's edits: a factor that chooses the system comes first. */

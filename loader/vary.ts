@@ -9,7 +9,7 @@ import { parseRawScenario } from '../sim/scenario/load.ts';
 import { asRawMap, isRawMap, type RawMap } from '../sim/scenario/syntax/raw.ts';
 import { mapTree, rawValueAt, type Tree, treeFromRaw, type ValueSource } from '../sim/scenario/syntax/tree.ts';
 import { isShortVersion } from '../sim/scenario/syntax/yaml.ts';
-import { SCENARIO_FACTOR } from '../sim/scenario/vary/factors.ts';
+import { removesEntry, SCENARIO_FACTOR } from '../sim/scenario/vary/factors.ts';
 import { isRange } from '../sim/scenario/vary/range.ts';
 import { invalidOption } from './process/errors.ts';
 
@@ -51,7 +51,8 @@ export function readScenarioFactors(text: string, file: string, { vary = [], set
   const raw = parseRawScenario(text, { file });
   // Loading the scenario reports what is wrong with it.
   const written = raw.ok ? asRawMap(asRawMap(raw.scenario).vary) : {};
-  const edits = Object.fromEntries(set.map(parseSetting));
+  // The removal of an entry must happen only once, and comes after all levels anyway.
+  const edits = Object.fromEntries(set.filter((text) => !isRemoval(text)).map(parseSetting));
   const chosen = vary.flatMap((option) => {
     const name = nameFactor(option);
     const levels = Object.hasOwn(written, name) ? written[name] : undefined;
@@ -62,6 +63,12 @@ export function readScenarioFactors(text: string, file: string, { vary = [], set
     return [[name, mapValues(levels, (level) => ({ ...asRawMap(level), ...edits }))] as const];
   });
   return Object.fromEntries(chosen);
+}
+
+/** Whether this `--set` removes an entry of a list. */
+export function isRemoval(text: string): boolean {
+  const [path, value] = parseSetting(text);
+  return removesEntry({ path, value });
 }
 
 function hasLabels(levels: unknown): levels is RawMap {

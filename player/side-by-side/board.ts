@@ -27,8 +27,9 @@ import {
 import { CONDITIONS, listHostsBySide } from './fairness.ts';
 import { type Faults, nameSides, readFaults } from './faults.ts';
 import { formatTime } from './format.ts';
+import type { Cell } from './marks.ts';
 import type { Experiment, Runs } from './runs.ts';
-import { type Cell, fillCells, type Phase, planPhases } from './strip.ts';
+import { fillCells, type Phase, planPhases } from './strip.ts';
 import { resultAt, type SplitReading, type Track, type TrackedRequest } from './track.ts';
 
 export interface Board {

@@ -1,11 +1,8 @@
 /** The results of requests over time: a cell for each short period, with borders where something changes. */
 import { SECOND } from '../../sim/base/time.ts';
-import type { RequestClass } from '../../sim/report/requests.ts';
 import type { TimeWindow } from '../../sim/scenario/plan.ts';
+import type { Cell } from './marks.ts';
 import { resultAt, type TrackedRequest } from './track.ts';
-
-/** The requests that began in one period. */
-export type Cell = Readonly<Record<RequestClass, number>>;
 
 /** A part of the strip. It begins with a cell of its own, so no cell mixes the times before and after a border. */
 export interface Phase extends TimeWindow {
@@ -63,19 +60,4 @@ export function fillCells(
 /** Whether it was under way, and not yet overdue, at that time. */
 export function wasOvertaken({ startUs, end, dueUs }: TrackedRequest, atUs: number): boolean {
   return startUs < atUs && atUs <= Math.min(end?.us ?? Infinity, dueUs);
-}
-
-/** How a cell is drawn. Each wrong result has a mark, however many others the cell has. */
-export interface Mark {
-  /** `both`: fewer wrong results than missing ones. `open`: nothing has failed, but most requests wait. */
-  readonly kind: 'empty' | 'open' | 'correct' | 'wrong' | 'noResult' | 'both';
-  /** Of the ended requests: the share that the kind names. */
-  readonly share: number;
-}
-
-export function markCell({ correct, wrong, noResult, unfinished }: Cell): Mark {
-  const ended = correct + wrong + noResult;
-  if (wrong > 0 && wrong >= noResult) return { kind: 'wrong', share: wrong / ended };
-  if (noResult > 0) return { kind: wrong > 0 ? 'both' : 'noResult', share: (wrong + noResult) / ended };
-  return { kind: unfinished > correct ? 'open' : ended > 0 ? 'correct' : 'empty', share: 1 };
 }

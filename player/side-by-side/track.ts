@@ -62,8 +62,8 @@ export class Track {
   readonly readings: (SplitReading | null)[] = [];
   private readonly limitUs: number;
   private readonly pending = new Map<OperationId, TrackedRequest>();
-  /** How many of the run's unserved requests are among `requests`. */
-  private unserved = 0;
+  /** How many of the run's bad requests it has searched for unserved ones. */
+  private seenBad = 0;
 
   constructor(plan: Plan, limitUs: number) {
     const began = (record: OperationRecord) => this.onBegan(record);
@@ -118,9 +118,11 @@ export class Track {
   }
 
   private addUnserved(): void {
-    const all = this.simulation.unservedRequests;
-    for (; this.unserved < all.length; this.unserved++) {
-      const { atUs, process, cause } = all[this.unserved];
+    const { badRequests } = this.simulation.observers.faultLog;
+    for (; this.seenBad < badRequests.length; this.seenBad++) {
+      const request = badRequests[this.seenBad];
+      if (!('cause' in request)) continue;
+      const { atUs, process, cause } = request;
       const end = { us: atUs, result: UNSERVED_RESULT, isNotStored: false, cause };
       this.requests.push({ startUs: atUs, client: process, subject: undefined, dueUs: atUs, end });
     }

@@ -2,8 +2,7 @@
 import type { Action, Simulation } from '../../sim/index.ts';
 import { listProcesses } from './fairness.ts';
 
-export const HOST_FAULTS = ['crash', 'restart', 'partition', 'heal'] as const;
-export type HostFault = (typeof HOST_FAULTS)[number];
+export type HostFault = 'crash' | 'restart' | 'partition' | 'heal';
 
 export interface HostRow {
   readonly host: string;

@@ -1,47 +1,17 @@
 /**
- * What the ledger and a system agree on. Each judge rates its system by what that system promises, so its
+ * The verdicts and the metrics of the ledger. Each judge rates its system by what that system promises, so its
  * verdicts cannot compare systems. In a scenario with `publishFile`, one ledger therefore rates the
  * publications and the requests for these files; see `sim/engine/judge/ledger.ts`.
  */
 
 import { mapValues, memoize } from '../base/collections.ts';
-import type { MetricSpec } from './define-system.ts';
 import type { Judge } from './judge.ts';
+import type { MetricDefinition, PerRequestMetric } from './metrics.ts';
 import { DEFAULT_OVERDUE_US } from './progress.ts';
-import type { Address, OperationId, ProtocolTypes } from './protocol-types.ts';
+import type { ProtocolTypes } from './protocol-types.ts';
 import { isTested, markTested } from './strictness.ts';
 import type { System } from './system.ts';
-import type { OperationRecord, World } from './world.ts';
-
-/** One version of a file. */
-export interface Publication<P extends ProtocolTypes> {
-  readonly id: OperationId;
-  readonly publisher: Address;
-  readonly startUs: number;
-  /** When it was acknowledged, and with what. Null without an acknowledgement: it may take effect at any time. */
-  readonly stored: { readonly us: number; readonly outcome: P['Outcome'] } | null;
-}
-
-/** What a client was told, whether or not that is true. */
-export type Answer<P extends ProtocolTypes> =
-  /** `incomplete`: the file was not found, and the system admits that it has not searched everywhere. */
-  | { readonly kind: 'stored' | 'notFound' | 'incomplete' | 'error' }
-  /** These peers have the file. */
-  | { readonly kind: 'holders'; readonly holders: readonly Address[] }
-  /** The file itself. */
-  | { readonly kind: 'content'; isFrom(publication: Publication<P>): boolean };
-
-/** How a system publishes files. */
-export interface Publishing<P extends ProtocolTypes> {
-  /** The operation that publishes a file. It takes the same argument as the common request. */
-  readonly operation: string;
-  /** Its further arguments, with which it accepts both a new name and a known one. */
-  arguments?(config: P['Config']): Readonly<Record<string, unknown>>;
-  /** The operations that remove a file. The ledger would not know of that. */
-  readonly removals?: readonly string[];
-  /** Translates the outcome of a publication or a request. */
-  read(outcome: P['Outcome'], file: string, world: World<P>): Answer<P>;
-}
+import type { OperationRecord } from './world.ts';
 
 type Verdicts = Judge<ProtocolTypes, unknown>['verdicts'];
 
@@ -103,7 +73,7 @@ export function defineLedgerMetrics<P extends ProtocolTypes, J>(operations: read
   };
   const endings = { correct: 'a correct result', wrong: 'a wrong result', noResult: 'no result' };
   const entries = (['correct', 'wrong', 'noResult'] as const).map((name) => {
-    const metric: MetricSpec<P, J> = {
+    const metric: MetricDefinition & { readonly perRequest: PerRequestMetric<P, J> } = {
       unit: 'ratio',
       description: `With \`publishFile\`: the share of the publications and requests for files that had ${endings[name]}.`,
       perRequest: {

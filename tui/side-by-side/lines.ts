@@ -1,7 +1,7 @@
 /** The board of several runs as lines of text, for the dashboard and for the table that the command prints. */
 import type { Board, BoardRow, Strip } from '../../player/side-by-side/board.ts';
 import { formatPercent, formatTime } from '../../player/side-by-side/format.ts';
-import { type Mark, markCell } from '../../player/side-by-side/strip.ts';
+import { type Mark, markCell } from '../../player/side-by-side/marks.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import { CLASS_NAMES, ENDED_CLASSES } from '../../sim/report/requests.ts';

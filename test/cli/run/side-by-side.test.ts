@@ -46,6 +46,13 @@ test('--set overrides what a named level sets', async () => {
   expect(out).toContain('At 0:13, 1 of 4 hosts crashed: west-1.');
 });
 
+test('--set removes an entry of a list once, and warns where a factor overrides it', async () => {
+  const set = ['--set', 'workload.1=', '--set', 'config.successors=5'];
+  const { out, err } = await run('--vary', 'system=ring', '--vary', 'fault=crash', '--vary', 'size', ...set, '--json');
+  expect(JSON.parse(out).runs[0].report.requests.map(({ operation }) => operation)).toEqual(['upload']);
+  expect(err).toContain('--set config.successors has no effect');
+});
+
 test('the runs of two networks have the same derived timeouts', async () => {
   const { runs, defaults } = await readJson('--vary', 'network.latency=10ms,900ms');
   expect(defaults.join(' ')).toMatch(/rpcTimeout/s);

@@ -1,8 +1,8 @@
 import { describe, expect } from 'vitest';
 import { buildBoard } from '../../../player/side-by-side/board.ts';
 import { formatPercent } from '../../../player/side-by-side/format.ts';
+import { markCell } from '../../../player/side-by-side/marks.ts';
 import { Runs } from '../../../player/side-by-side/runs.ts';
-import { markCell } from '../../../player/side-by-side/strip.ts';
 import { sumOf } from '../../../sim/base/collections.ts';
 import { SECOND } from '../../../sim/base/time.ts';
 import { fc, test } from '../../support/property.ts';
@@ -64,6 +64,13 @@ describe('during and after a partition', () => {
       ),
     ).toBe(0);
   });
+});
+
+test('a row counts the requests that no process accepted, as the report does', () => {
+  const script = 'script={ at: 14s, request: { node: ben } }';
+  const { runs, at } = play({ chord: ['faults={ at: 12s, crash: ben }', script] });
+  expect(runs.tracks[0].simulation.unservedRequests).toHaveLength(1);
+  expect(readRow(at().rows[0])).toEqual(readReport(runs.experiment.runs[0].plan, Infinity));
 });
 
 test('a row says what ran on a host that has crashed', () => {

@@ -2,7 +2,7 @@
 import type { CSSProperties } from 'react';
 import type { Board, BoardRow, Strip } from '../../../../player/side-by-side/board.ts';
 import { formatPercent, formatTime } from '../../../../player/side-by-side/format.ts';
-import { type Cell, markCell } from '../../../../player/side-by-side/strip.ts';
+import { type Cell, markCell } from '../../../../player/side-by-side/marks.ts';
 import { t, tRun } from '../language/t.ts';
 
 const CLASSES = ['correct', 'wrong', 'noResult'] as const;

@@ -1,8 +1,10 @@
 /** A fault in all runs at once. It shows what each run has on a host, and so what a fault there means for it. */
 import { useState } from 'react';
-import { HOST_FAULTS, type HostFault, type HostRow } from '../../../../player/side-by-side/what-if.ts';
+import type { HostFault, HostRow } from '../../../../player/side-by-side/what-if.ts';
 import { Dialog } from '../components/dialog.tsx';
 import { t } from '../language/t.ts';
+
+const HOST_FAULTS: readonly HostFault[] = ['crash', 'restart', 'partition', 'heal'];
 
 interface WhatIfProps {
   readonly hosts: readonly HostRow[];
