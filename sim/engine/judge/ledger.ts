@@ -8,14 +8,9 @@
  */
 import { AppendLog } from '../../base/append-log.ts';
 import { formatDuration } from '../../base/time.ts';
-import {
-  type Answer,
-  LEDGER_VERDICTS,
-  type LedgerVerdict,
-  NOT_STORED,
-  type Publication,
-} from '../../contract/ledger.ts';
+import { LEDGER_VERDICTS, type LedgerVerdict, NOT_STORED } from '../../contract/ledger.ts';
 import type { Address, OperationId, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { Answer, Publication } from '../../contract/publishing.ts';
 import type { Judgement, OperationRecord } from '../../contract/world.ts';
 import { overdueAfterUs } from '../../scenario/deadlines.ts';
 import { EnginePart, type SnapshotOf } from '../part.ts';
