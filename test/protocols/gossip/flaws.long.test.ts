@@ -8,11 +8,12 @@ import type { PropertyName } from './context.ts';
 
 const latency = { kind: 'exponential', meanUs: 50_000 } as const;
 
-/** n3 dies for good. */
+/** n3 dies for good. Only forwarding sends a peer the version that it has already. */
 const death: Parts = {
   nodes: 8,
   durationUs: 15 * MINUTE,
   network: { latency },
+  settings: { strategy: 'described' },
   actions: [{ atUs: 2 * MINUTE, action: crash('n3') }],
 };
 
