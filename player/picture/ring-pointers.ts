@@ -7,7 +7,7 @@
 import { SECOND } from '../../sim/base/time.ts';
 import type { Address, World } from '../../sim/index.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
-import { findRegion } from './sides.ts';
+import { findRegion } from './shown-split.ts';
 
 const POINTER_KINDS = ['successor', 'predecessor'] as const;
 /** A start or a stop counts as a change of the ring for this long. */
