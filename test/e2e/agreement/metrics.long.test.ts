@@ -7,6 +7,7 @@ import { simulate } from '../../../lib/test.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { sumOf } from '../../../sim/base/collections.ts';
 import { isWrongResult } from '../../../sim/contract/correct-results.ts';
+import { isLedgerMetric } from '../../../sim/contract/ledger.ts';
 import { findCounted, listMetrics, type Metric } from '../../../sim/contract/metric-table.ts';
 import type { Report } from '../../../sim/report/report.ts';
 import { formatQuery, listStatistics } from '../../../sim/scenario/language/measures.ts';
@@ -49,7 +50,8 @@ function readJson({ operations, measures, values, run }: Report, metric: Metric,
 describe.each([...systems])('each metric of %s', (name, system) => {
   const workload = OPERATIONS[name].map((operation) => `${operation}: { rate: 2/s, from: 2s, until: 15s }`);
   const keys = `duration: 40s, sample: 4s, processing: { time: 1ms }, nodes: 5, faults: { at: 8s, crash: 4 }, workload: [${workload}]`;
-  const metrics = listMetrics(system);
+  // The ledger's metrics need `publishFile` in the scenario.
+  const metrics = listMetrics(system).filter((each) => !isLedgerMetric(each.name));
   const queries = metrics.flatMap((metric) =>
     [null, ...listStatistics(metric).filter((each, _, all) => each === 'p99' || all.length === 1)].map((statistic) => ({
       ...metric,
