@@ -17,6 +17,7 @@ A scenario is a path, or the name of a shipped one: \`chord-churn\` is \`scenari
 [famous bug](../examples/famous/README.md). \`replay\` and \`page\` take a shipped lesson as \`lessons/NAME\`.`;
 
 const OUTPUT_FILES = `A command replaces an existing file only if you confirm it, or with \`--force\`. Without a terminal, it cannot ask, and refuses before it runs.
+It never replaces a file that it reads, such as the scenario, a data file, a module or a program.
 
 A file gets its name only when it is complete. Until then the old file stays, and the new one has a name such as \`a.csv.1234-0.part\`,
 which a kill or a full disk may leave behind. If the old file was edited while the command ran, or Ctrl-C has cut the run short,
