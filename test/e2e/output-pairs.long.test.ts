@@ -36,7 +36,7 @@ const PRINTED: Readonly<Record<string, string>> = {
 };
 /** Options that write nothing. */
 const OTHERS =
-  `--seed --set --strict --until --force --no-tui --speed --paused --at --view --ascii --large --light --keys
+  `--seed --set --vary --strict --until --force --no-tui --speed --paused --at --view --ascii --large --light --keys
   --no-color`.split(/\s+/);
 
 /** Here one output has the other in another form. */

@@ -5,6 +5,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../protocols/registry.ts';
+import { isLedgerMetric } from '../../../sim/contract/ledger.ts';
 import { listMetrics } from '../../../sim/contract/metric-table.ts';
 import { crash, crashHost, isolate, measure, PUSH_SUM, pause } from './runs.ts';
 
@@ -52,7 +53,10 @@ const DILUTED = /^t_|^(time|rounds) to|^false suspicion rate/;
 const LONGER = { 'cool-down': '120s' };
 
 describe.each([...systems])('%s', (name, system) => {
-  const metrics = listMetrics(system).filter((metric) => metric.kind === 'own' || metric.name === 'convergence time');
+  // The ledger's metrics need `publishFile`; `test/sim/engine/judge/ledger.test.ts` has them.
+  const metrics = listMetrics(system).filter(
+    (metric) => (metric.kind === 'own' && !isLedgerMetric(metric.name)) || metric.name === 'convergence time',
+  );
   const forms = Object.entries({ 'its fault': {}, ...FORMS[name] }).map(([title, changes]) => ({
     title,
     changes,
