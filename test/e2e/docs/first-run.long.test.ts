@@ -13,7 +13,7 @@ test('it quotes its scenario', () => {
 test.each([
   ['', 1],
   ['--set config.stabilize=1s', 0],
-  ['--set config.stabilize=1s --seed 1', 1],
+  ['--set config.stabilize=1s --seed 5', 1],
 ])('the run with "%s" has exit code %i', async (options, code) => {
   expect(await command(`${FILE} ${options}`.trim().split(' '))).toMatchObject({ code });
 });
