@@ -54,7 +54,7 @@ function measureBytesPerNode(planWith: (nodes: number) => Plan | null): number |
     runs.push(new Simulation(plan));
     totals.push(bytesInUse());
   }
-  if (runs.some((run) => run.breakdown !== null)) return null;
+  if (runs.some((run) => run.contractViolation !== null)) return null;
   const [small, larger] = [totals[1] - totals[0], totals[2] - totals[1]];
   return (larger - small) / (LARGER - SMALL);
 }

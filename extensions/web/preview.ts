@@ -50,7 +50,7 @@ export function* runPreview(
   }));
   const simulation = new Simulation({ ...plan, actions: [...plan.actions, ...byHand] });
   while (simulation.runUntil(plan.durationUs, SLICE) === SLICE) yield simulation.nowUs / plan.durationUs;
-  if (simulation.breakdown !== null) throw new Error(formatContractViolation(simulation.breakdown));
+  if (simulation.contractViolation !== null) throw new Error(formatContractViolation(simulation.contractViolation));
   return summarize(simulation, show);
 }
 

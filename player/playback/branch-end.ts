@@ -14,7 +14,7 @@ function isEndFixed({ options: { plan, limitUs = plan.durationUs, recordings } }
 
 /** Whether the current timeline can go on beyond its end. */
 export function canProlong(parts: Parts): boolean {
-  return parts.player.isOnBranch && parts.player.simulation.breakdown === null && !isEndFixed(parts);
+  return parts.player.isOnBranch && parts.player.simulation.contractViolation === null && !isEndFixed(parts);
 }
 
 /** Until when a branch lasts after an action now: at least up to the scenario's longest deadline. */

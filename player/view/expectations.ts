@@ -30,12 +30,12 @@ export function hasOnlyMissedBounds(statuses: readonly ExpectationStatus[]): boo
 }
 
 export function listExpectationStatuses(simulation: Simulation, numbers: RunStatistics): readonly ExpectationStatus[] {
-  const { breakdown } = simulation;
+  const { contractViolation } = simulation;
   const expected = evaluateExpectations(simulation, numbers).map((result, index) => {
     const { subject, requirement, standing, limitedBy } = result;
     const isShown = expectsViolation(requirement);
     // After a contract violation, what has held so far can no longer be met.
-    const rating = breakdown !== null && standing === 'holding' ? null : RATINGS[standing];
+    const rating = contractViolation !== null && standing === 'holding' ? null : RATINGS[standing];
     return {
       // "no zombie: violated" would read like a failure.
       text: isShown ? subject : describeExpectation(simulation.plan.expect[index]),
@@ -44,13 +44,13 @@ export function listExpectationStatuses(simulation: Simulation, numbers: RunStat
       note: [describeStatus(result), limitedBy ?? ''].filter((part) => part !== '').join('; '),
     };
   });
-  if (breakdown === null) return expected;
+  if (contractViolation === null) return expected;
   return [
     {
-      text: `${breakdown.rule} at ${formatDuration(breakdown.timeUs)}`,
+      text: `${contractViolation.rule} at ${formatDuration(contractViolation.timeUs)}`,
       rating: 'wrong',
       note: '',
-      property: breakdown.rule,
+      property: contractViolation.rule,
     },
     ...expected,
   ];

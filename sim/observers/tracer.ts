@@ -52,7 +52,7 @@ export interface Tracer {
   /** A watched property became true or false. */
   property?(name: string, holds: boolean, message: string | null): void;
   /** The system under test violated the contract, which ends the run. */
-  brokeDown?(violation: ContractViolation): void;
+  contractViolation?(violation: ContractViolation): void;
 }
 
 export interface ObservedEvent {

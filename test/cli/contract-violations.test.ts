@@ -69,8 +69,8 @@ describe('a machine that throws', () => {
   test('has no effect: it keeps its previous state', () => {
     const simulation = new Simulation(planOf(breakers, { variant: 'throws' }));
     simulation.runUntil(Number.POSITIVE_INFINITY);
-    const { breakdown, world, events } = simulation;
-    expect(breakdown).toMatchObject({ process: 1, event: events });
+    const { contractViolation, world, events } = simulation;
+    expect(contractViolation).toMatchObject({ process: 1, event: events });
     expect(world.process(1).state).toEqual({ greetings: [0, 0] });
     expect(simulation.step()).toBe(false);
     expect(simulation.events).toEqual(events);
@@ -128,7 +128,7 @@ describe('a broken rule is reported by name', () => {
     const network = { latency: { kind: 'constant', us: 0 } } as const;
     const simulation = new Simulation(planOf(breakers, { variant: 'round and round', network }));
     simulation.runUntil(Number.POSITIVE_INFINITY);
-    expect(simulation.breakdown).toMatchObject({
+    expect(simulation.contractViolation).toMatchObject({
       rule: 'time advances',
       message: expect.stringMatching(
         /^there are more than 1000000 events at one time: n\d and n\d keep sending hello$/,

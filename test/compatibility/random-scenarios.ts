@@ -20,7 +20,7 @@ export function randomScenarios(name: string, earlier: Revision): fc.Arbitrary<s
   const isAccepted = (text: string) => {
     const loaded = loadScenario(text, { file: 'random.json', systems });
     try {
-      return loaded.ok && new Simulation(loaded.plan).breakdown === null;
+      return loaded.ok && new Simulation(loaded.plan).contractViolation === null;
     } catch (error) {
       if (error.name === 'SetupError') return false;
       throw error;

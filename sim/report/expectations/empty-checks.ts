@@ -8,11 +8,11 @@ import { allProcesses } from '../../contract/helpers.ts';
 import { listOperationNames } from '../../contract/names.ts';
 import type { HelperCall } from '../../contract/property.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import { type Lack, lacksOperations } from './lack.ts';
+import { type MissingEvidence, missingOperations } from './missing-evidence.ts';
 import { findResultWindow, isWatched, type Trace, traceReads, traceWith } from './reads.ts';
 import { type Compared, listWrongKinds } from './selections.ts';
 
-export function findEmptyCheck(name: string, simulation: Simulation): Lack | null {
+export function findEmptyCheck(name: string, simulation: Simulation): MissingEvidence | null {
   const { system } = simulation.plan;
   const { syntax, isOfTest } = system.properties[name];
   // A system's own properties serve many scenarios, each of which needs only a part of them. An added one serves this test.
@@ -23,7 +23,7 @@ export function findEmptyCheck(name: string, simulation: Simulation): Lack | nul
   const empty = selections.find(({ hasResults }) => !hasResults);
   if (empty !== undefined && (isAdded || paths !== null)) {
     const when = findResultWindow(name, simulation).isAfterDeadline ? ' after the deadline' : '';
-    return lacksOperations(`it selects the operation "${empty.operation}", which had no result${when}`);
+    return missingOperations(`it selects the operation "${empty.operation}", which had no result${when}`);
   }
   const [wrongKind] = listWrongKinds(selections, compared, simulation);
   if (wrongKind !== undefined) return toMistake(wrongKind, 'Correct the name.');
@@ -33,7 +33,7 @@ export function findEmptyCheck(name: string, simulation: Simulation): Lack | nul
 }
 
 /** A part of the check that cannot fail, even if another part can. */
-export function findDroppedVerdict(name: string, simulation: Simulation): Lack | null {
+export function findDroppedVerdict(name: string, simulation: Simulation): MissingEvidence | null {
   const { syntax } = simulation.plan.system.properties[name];
   const calls = [...traceReads(name, simulation).reads.calls.values()];
   if (syntax?.dropsVerdict(calls)) return toMistake('its function has no "return"', 'Return the verdict.');
@@ -44,21 +44,26 @@ export function findDroppedVerdict(name: string, simulation: Simulation): Lack |
   return toMistake('it has no "return" for what eachLive finds', 'Return that, and join several calls with "??".');
 }
 
-const toMistake = (reason: string, remedy: string): Lack => ({ cause: 'mistake', reason, remedy });
+const toMistake = (reason: string, remedy: string): MissingEvidence => ({ cause: 'mistake', reason, remedy });
 
 /** An operation that has not occurred, and at whose results the check would have looked. */
-function findAbsentOperation(name: string, paths: ReadonlySet<string>, simulation: Simulation): Lack | null {
+function findAbsentOperation(name: string, paths: ReadonlySet<string>, simulation: Simulation): MissingEvidence | null {
   if (!paths.has('world.ended')) return null;
   const ended = new Set(simulation.world.ended().map(({ operation }) => operation.kind));
-  if (ended.size === 0) return paths.has('world.pending') ? null : lacksOperations('no operation has ended');
+  if (ended.size === 0) return paths.has('world.pending') ? null : missingOperations('no operation has ended');
   const absent = listOperationNames(simulation.plan.system)
     .filter((kind) => !ended.has(kind))
     .find((operationKind) => hasEvidence(traceWith({ operationKind }, name, simulation)));
-  return absent === undefined ? null : lacksOperations(`it selects the operation "${absent}", which had no result`);
+  return absent === undefined ? null : missingOperations(`it selects the operation "${absent}", which had no result`);
 }
 
 /** Why a check has seen no behaviour. Null if it may only count processes or operations, and these exist. */
-function explainEmpty(paths: ReadonlySet<string>, given: string[], compared: Compared, run: Simulation): Lack | null {
+function explainEmpty(
+  paths: ReadonlySet<string>,
+  given: string[],
+  compared: Compared,
+  run: Simulation,
+): MissingEvidence | null {
   const { plan, world, history, judged } = run;
   // In a user's system, `role` may change, and the judge's state may be a number, whose reads are not traced.
   if (!plan.system.isBuiltIn && (paths.has('process.state') || (judged != null && !isWatched(judged)))) return null;
@@ -70,7 +75,7 @@ function explainEmpty(paths: ReadonlySet<string>, given: string[], compared: Com
     const kinds = history.map(({ operation }) => operation.kind);
     const isFiltered = paths.has('empty filter') && !paths.has('world.pending');
     const isEmpty = kinds.length === 0 || isFiltered || areAbsent(compared('operation.kind'), kinds);
-    return isEmpty ? lacksOperations('it found no result to check') : null;
+    return isEmpty ? missingOperations('it found no result to check') : null;
   }
   const roles = allProcesses(world).flatMap(({ role, state }) => [role, Object(state).role]);
   const named = [...given, ...compared('role')];

@@ -31,8 +31,8 @@ export function findRevealingCoolDown(simulation: Simulation): number | null {
 }
 
 function isExposed({ subject, requirement }: Expectation, simulation: Simulation): boolean {
-  const { plan, finished, breakdown } = simulation;
-  if (!finished || breakdown !== null || subject.kind !== 'property') return false;
+  const { plan, finished, contractViolation } = simulation;
+  if (!finished || contractViolation !== null || subject.kind !== 'property') return false;
   return lastsToTheEnd(requirement, plan) && simulation.isAboutResults(subject.name);
 }
 
@@ -60,15 +60,15 @@ function playOutResults(simulation: Simulation) {
 }
 
 function assess({ subject, requirement }: Expectation, simulation: Simulation): Assessment | null {
-  const monitor = simulation.watches.find(({ name }) => name === subject.name);
+  const monitor = simulation.monitors.find(({ name }) => name === subject.name);
   return requirement.kind === 'bounds' ? null : assessProperty(requirement, monitor, simulation);
 }
 
 function describeViolation(
   { finding }: Assessment,
   { subject, requirement }: Expectation,
-  { watches }: Simulation,
+  { monitors }: Simulation,
 ): string {
-  const violation = watches.find(({ name }) => name === subject.name)?.lastViolation;
+  const violation = monitors.find(({ name }) => name === subject.name)?.lastViolation;
   return requirement.kind === 'never' || !violation ? finding : violation.message;
 }

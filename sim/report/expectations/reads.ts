@@ -13,7 +13,7 @@ import { rememberFor } from './remember.ts';
 const MAX_ALIKE = 50;
 
 /** How the world of a trace differs from the real one. States and results never do. */
-export interface Pretence {
+export interface WorldOverrides {
   readonly nowUs?: number;
   /** All operations seem to be of this kind. */
   readonly operationKind?: string;
@@ -32,10 +32,10 @@ export function traceReads(name: string, simulation: Simulation): Trace {
   return rememberFor(simulation, `reads of ${name}`, () => traceWith({}, name, simulation));
 }
 
-export function traceWith(pretence: Pretence, name: string, simulation: Simulation): Trace {
+export function traceWith(overrides: WorldOverrides, name: string, simulation: Simulation): Trace {
   const reads = new Reads();
   const resultsFromUs = findResultWindow(name, simulation).fromUs();
-  const world = reads.watch('world', { ...watchWorld(simulation, reads, pretence), resultsFromUs });
+  const world = reads.watch('world', { ...watchWorld(simulation, reads, overrides), resultsFromUs });
   const property = simulation.plan.system.properties[name];
   try {
     return { reads, holds: checkProperty(property, world, reads.watch('judgeState', simulation.judged)) === null };
@@ -51,14 +51,14 @@ export function findResultWindow(name: string, simulation: Simulation): ResultWi
   return createResultWindow(requirements, simulation);
 }
 
-function watchWorld({ world, plan }: Simulation, reads: Reads, pretence: Pretence): World {
+function watchWorld({ world, plan }: Simulation, reads: Reads, overrides: WorldOverrides): World {
   const watchProcess = (process: ProcessView) => {
     const { address, name, role, host, status, incarnation, state, boot, startedAtUs, stoppedAtUs } = process;
     const { isSaving = false, isLeaving = false } = process;
     const view = { address, name, role, host, status, incarnation, state, boot, startedAtUs, stoppedAtUs };
     return reads.watch('process', { ...view, isSaving, isLeaving });
   };
-  const { nowUs = world.nowUs, operationKind: kind, finder } = pretence;
+  const { nowUs = world.nowUs, operationKind: kind, finder } = overrides;
   const copy = (records: readonly OperationRecord[]) =>
     takeLatest(records).map((each) => ({
       ...each,

@@ -10,8 +10,8 @@ import type { Assessment } from './result.ts';
 /** Names the request with which the property became false, if that was after the last fault. */
 export function withWriteInFlight(found: Assessment, property: string, simulation: Simulation): Assessment {
   const { standing, firstViolatedUs, finding } = found;
-  const { watches, lastDisturbanceUs, checkPeriodUs, world } = simulation;
-  const monitor = watches.find(({ name }) => name === property);
+  const { monitors, lastDisturbanceUs, checkPeriodUs, world } = simulation;
+  const monitor = monitors.find(({ name }) => name === property);
   if (standing !== 'broken' || firstViolatedUs == null || monitor === undefined) return found;
   // A periodic check does not tell when it became false. A property about results names its requests itself.
   if (checkPeriodUs !== null || simulation.isAboutResults(property)) return found;

@@ -8,8 +8,8 @@ export const READS_DISCARDED =
   'a formula read world.ended() only after the run had discarded some operations: read it in each call, or use countEnded';
 
 export function readsDiscardedRecords(simulation: Simulation, kind: 'summary' | 'gauge'): boolean {
-  const { ended, plan, breakdown } = simulation;
-  if (ended.forgotten === 0 || breakdown !== null || plan.system.isBuiltIn) return false;
+  const { ended, plan, contractViolation } = simulation;
+  if (ended.forgotten === 0 || contractViolation !== null || plan.system.isBuiltIn) return false;
   let isRead = false;
   const readEnded = () => {
     isRead = true;

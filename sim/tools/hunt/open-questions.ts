@@ -2,9 +2,14 @@
 
 import { assessChecked } from '../../report/expectations/assess.ts';
 import { findDroppedVerdict } from '../../report/expectations/empty-checks.ts';
-import { describeMistakenField, FORBIDS, findLackInProperty, isImplicit } from '../../report/expectations/evidence.ts';
+import {
+  describeMistakenField,
+  FORBIDS,
+  findMissingPropertyEvidence,
+  isImplicit,
+} from '../../report/expectations/evidence.ts';
 import { listEntryOutcomes } from '../../report/expectations/impossible-entries.ts';
-import { formatLack, type Lack } from '../../report/expectations/lack.ts';
+import { formatMissingEvidence, type MissingEvidence } from '../../report/expectations/missing-evidence.ts';
 import { isUsersProperty, listMissingFields } from '../../report/expectations/missing-fields.ts';
 import { traceReads } from '../../report/expectations/reads.ts';
 import type { OperationsReport } from '../../report/metrics/operations.ts';
@@ -51,7 +56,7 @@ function askExpectation(
   if (requirement.kind === 'bounds' || requirement.kind === 'sometimes') return [];
   const key = nameExpectation(expectation, simulation.plan);
   const { standing, finding } = assessChecked(subject.name, requirement, simulation);
-  const { untested, timeLimit } = simulation.watches.find(({ name }) => name === subject.name) ?? {};
+  const { untested, timeLimit } = simulation.monitors.find(({ name }) => name === subject.name) ?? {};
   if (standing !== 'met' && standing !== 'broken') {
     // A default expectation does not apply to a property that the settings have turned off.
     if (hasDefaults && untested) return [{ key, open: null }];
@@ -60,10 +65,12 @@ function askExpectation(
   // The time limit grows with the network; see `Excuse.open`.
   const ofTimeLimit = timeLimit?.exactProperty === undefined ? [] : [{ key: subject.name, open: null }];
   if (standing === 'broken' || !FORBIDS.includes(requirement.kind)) return [{ key, open: null }, ...ofTimeLimit];
-  const lack = findLackInProperty(subject.name, simulation, operations);
+  const missing = findMissingPropertyEvidence(subject.name, simulation, operations);
   const needsOperations = !hasDefaults && !isImplicit(expectation, simulation.plan);
-  const isDecided = lack === null || (lack.cause === 'no operation' && !needsOperations);
-  const open = isDecided ? null : { text: `"${text}": ${formatLack(lack)}`, cause: 'no evidence' as const };
+  const isDecided = missing === null || (missing.cause === 'no operation' && !needsOperations);
+  const open = isDecided
+    ? null
+    : { text: `"${text}": ${formatMissingEvidence(missing)}`, cause: 'no evidence' as const };
   return [{ key, open }, ...ofTimeLimit, ...askMistakes(expectation, simulation)];
 }
 
@@ -79,11 +86,14 @@ function nameExpectation(expectation: Expectation, { expect }: Plan): string {
  * missing field does, and none excuses a dropped verdict.
  */
 function askMistakes({ subject: { name }, text }: Expectation, simulation: Simulation): readonly Question[] {
-  if (simulation.breakdown !== null || !isUsersProperty(name, simulation.plan.system)) return [];
-  const wasFalse = simulation.watches.some((each) => each.name === name && each.firstViolation !== null);
+  if (simulation.contractViolation !== null || !isUsersProperty(name, simulation.plan.system)) return [];
+  const wasFalse = simulation.monitors.some((each) => each.name === name && each.firstViolation !== null);
   const mistakes = wasFalse ? [] : listMissingFields(name, simulation).filter(({ isMistake }) => isMistake);
   const dropped = findDroppedVerdict(name, simulation);
-  const toOpen = (lack: Lack) => ({ text: `"${text}": ${formatLack(lack)}`, cause: 'no evidence' as const });
+  const toOpen = (missing: MissingEvidence) => ({
+    text: `"${text}": ${formatMissingEvidence(missing)}`,
+    cause: 'no evidence' as const,
+  });
   return [
     ...[...traceReads(name, simulation).reads.paths].map((path) => ({ key: `${name} reads ${path}`, open: null })),
     ...mistakes.map((field) => ({ key: `${name} reads ${field.path}`, open: toOpen(describeMistakenField(field)) })),
@@ -93,9 +103,11 @@ function askMistakes({ subject: { name }, text }: Expectation, simulation: Simul
 
 /** Random faults make some entries impossible. That is harmless if another run carries out one of the same kind. */
 function askEntries(simulation: Simulation, operations: readonly OperationsReport[]): readonly Question[] {
-  return listEntryOutcomes(simulation, operations).map(({ kind, hasChanged, lack }) => ({
+  return listEntryOutcomes(simulation, operations).map(({ kind, hasChanged, missing }) => ({
     key: `entry ${kind}`,
     open:
-      hasChanged || lack === null ? null : { text: `what "${kind}" does: ${formatLack(lack)}`, cause: 'no evidence' },
+      hasChanged || missing === null
+        ? null
+        : { text: `what "${kind}" does: ${formatMissingEvidence(missing)}`, cause: 'no evidence' },
   }));
 }

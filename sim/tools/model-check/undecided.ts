@@ -1,6 +1,6 @@
 /** Why a search without a violation is no pass. */
-import { findLackInProperty } from '../../report/expectations/evidence.ts';
-import { formatLack } from '../../report/expectations/lack.ts';
+import { findMissingPropertyEvidence } from '../../report/expectations/evidence.ts';
+import { formatMissingEvidence } from '../../report/expectations/missing-evidence.ts';
 import { isUsersProperty } from '../../report/expectations/missing-fields.ts';
 import { truthInEachState } from '../../report/expectations/requirement.ts';
 import type { Action, Plan } from '../../scenario/plan.ts';
@@ -45,8 +45,8 @@ function listMistakes(plan: Plan): readonly string[] {
   run.runUntil(plan.durationUs, MAX_EVENTS);
   return names.flatMap((name) => {
     // The search itself counts the results, since another order of events may have some.
-    const lack = findLackInProperty(name, run, []);
-    return lack?.cause === 'mistake' ? `"${name}" was not checked: ${formatLack(lack)}` : [];
+    const missing = findMissingPropertyEvidence(name, run, []);
+    return missing?.cause === 'mistake' ? `"${name}" was not checked: ${formatMissingEvidence(missing)}` : [];
   });
 }
 

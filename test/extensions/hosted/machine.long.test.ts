@@ -139,7 +139,10 @@ test('a run ends when the history of a process is too large', () => {
   const step = (atUs: number) => ({ lines: [], log, wakeUs: atUs + 1000, exit: null });
   const simulation = new Simulation(planOf({ name: 'loud', identity: 'loud', start: () => ({ step, stop() {} }) }));
   simulation.runUntil(Infinity);
-  expect(simulation.breakdown).toMatchObject({ rule: 'bounded history', message: expect.stringContaining('200 MB') });
+  expect(simulation.contractViolation).toMatchObject({
+    rule: 'bounded history',
+    message: expect.stringContaining('200 MB'),
+  });
 });
 
 test('a jump of the clock moves the wall clock, and leaves timers alone', () => {

@@ -42,7 +42,9 @@ export function createRun(program: Program, options: Options, seed = 1, edits: R
 export function runTest(...args: Parameters<typeof createRun>): Record<string, string> {
   const run = createRun(...args);
   run.run();
-  const undecided = run.watches.flatMap(({ name, gaveUp }) => (gaveUp ? [[name, `undecided: ${gaveUp.message}`]] : []));
+  const undecided = run.monitors.flatMap(({ name, gaveUp }) =>
+    gaveUp ? [[name, `undecided: ${gaveUp.message}`]] : [],
+  );
   return Object.fromEntries([...undecided, ...findFailures(run).map(({ property, message }) => [property, message])]);
 }
 

@@ -19,7 +19,7 @@ export function planSockets(code: readonly string[], more = {}) {
 /** Runs to the end. @returns what each node has seen since its last start. */
 export function finishSockets(simulation: Simulation): unknown[][] {
   simulation.runUntil(Infinity);
-  const { world, breakdown: contractViolation } = simulation;
+  const { world, contractViolation } = simulation;
   if (contractViolation) throw new Error(contractViolation.message);
   return Array.from({ length: world.size }, (_, address) => {
     const { view, uncaughtError } = world.process(address).state;

@@ -84,7 +84,7 @@ describe('a property with a memory', () => {
 
   test('is checked when only its memory has changed', () => {
     const knows = { ...pure('ended'), check: (_world, count) => count < 2 };
-    expect(start(knows, events).finish().simulation.watches[0].firstViolation?.timeUs).toBe(6_000_000);
+    expect(start(knows, events).finish().simulation.monitors[0].firstViolation?.timeUs).toBe(6_000_000);
   });
 
   test.each([pure, inPlace])('goes back with a checkpoint, each time: %#', (fold) => {

@@ -145,8 +145,8 @@ describe('a log', () => {
   });
 
   it('has a contract violation of no process', () => {
-    const breakdown = { rule: 'a rule', process: null, message: 'it broke', timeUs: 0, stack: [] } as never;
-    expect(logOf({ what: 'breakdown', breakdown }).entries).toMatchObject([
+    const violation = { rule: 'a rule', process: null, message: 'it broke', timeUs: 0, stack: [] } as never;
+    expect(logOf({ what: 'breakdown', violation }).entries).toMatchObject([
       { process: -1, bad: true, rating: 'wrong' },
     ]);
   });

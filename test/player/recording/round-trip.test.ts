@@ -55,7 +55,7 @@ describe('a recording', () => {
     const { divergence, simulation } = replayHeadless(recording);
     expect(recording.ended.how).toBe('broken');
     expect(divergence).toBeNull();
-    expect(simulation.breakdown).not.toBeNull();
+    expect(simulation.contractViolation).not.toBeNull();
   });
 });
 

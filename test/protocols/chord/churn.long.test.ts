@@ -60,8 +60,8 @@ test('the corrected protocol keeps its ring all the while', async () => {
   const kept = ['at least one ring', 'at most one ring', 'ordered ring', 'no duplicates', 'ordered successor lists'];
   await fc.assert(
     fc.property(fc.nat(1_000_000), (seed) => {
-      const { watches } = run('correct', seed, {}, kept, true);
-      expect(watches.map(({ name, firstViolation }) => [name, firstViolation])).toEqual(
+      const { monitors } = run('correct', seed, {}, kept, true);
+      expect(monitors.map(({ name, firstViolation }) => [name, firstViolation])).toEqual(
         kept.map((name) => [name, null]),
       );
     }),

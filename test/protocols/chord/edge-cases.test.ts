@@ -22,7 +22,7 @@ system: chord
 duration: 4m
 config: { idBits: 6, ids: [ 10, 20, 30, 40 ], routing: recursive }
 faults: { at: 10s, partition: { between: [ [ '10', '20' ], rest ], for: 60s } }
-expect: { ideal ring: stable by 4m }`).watches[0].holds;
+expect: { ideal ring: stable by 4m }`).monitors[0].holds;
   expect(isIdeal).toBe(true);
 });
 
@@ -97,7 +97,7 @@ test.each([
      script: [ { at: 5s, leave: '42' }, { at: 5.7s, lookup: { node: '5', key: 58 } } ]`,
   ],
 ])('%s: "%s" holds in the end', (_, property, scenario) => {
-  const holds = run(`{ system: chord, duration: 1m, ${scenario}, expect: { ${property}: stable by 1m } }`).watches[0]
+  const holds = run(`{ system: chord, duration: 1m, ${scenario}, expect: { ${property}: stable by 1m } }`).monitors[0]
     .holds;
   expect(holds).toBe(true);
 });
@@ -105,7 +105,7 @@ test.each([
 test('a file that is uploaded past a dead successor survives its owner', () => {
   const isKept = run(`{ system: chord, duration: 20s, config: { idBits: 8, ids: [20, 60, 100, 140, 180, 220] },
       script: [ { at: 10s, crash: '140' }, { at: 10.1s, upload: { node: '20', file: a, key: 90 } }, { at: 11s, crash: '100' } ],
-      expect: { ${KEPT}: stable by 20s } }`).watches[0].holds;
+      expect: { ${KEPT}: stable by 20s } }`).monitors[0].holds;
   expect(isKept).toBe(true);
 });
 
@@ -117,9 +117,9 @@ test('a download returns the second upload of a name', () => {
 });
 
 test('repair on slow links sends less than the 120 MB that the ring holds', () => {
-  const { counters, watches } = run(`{ system: chord, duration: 15m, nodes: 6, config: { files: { perPeer: 20 } },
+  const { counters, monitors } = run(`{ system: chord, duration: 15m, nodes: 6, config: { files: { perPeer: 20 } },
     network: { access: { up: 1Mbit/s } }, faults: { at: 20s, crash: n1 }, expect: { keys in place: stable by 15m } }`);
-  expect(watches[0].holds).toBe(true);
+  expect(monitors[0].holds).toBe(true);
   expect(counters.bytes).toBeLessThan(120e6);
 });
 

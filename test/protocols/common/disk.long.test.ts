@@ -11,8 +11,8 @@ function run(scenario: string): Simulation {
 }
 
 const verdicts = ({ history }: Simulation) => history.map(({ judgement }) => judgement?.verdict);
-const violations = ({ watches }: Simulation) =>
-  watches.flatMap((watch) => watch.firstViolation?.violation.message ?? []);
+const violations = ({ monitors }: Simulation) =>
+  monitors.flatMap((monitor) => monitor.firstViolation?.violation.message ?? []);
 
 describe.each([
   { system: 'gossip', node: 'n1', write: 'addFile: { node: n1, file: new }' },

@@ -38,7 +38,7 @@ test.each([
   ],
 ])('Chord forms one ring after %s', (_, scenario) => {
   const isIdeal = run(`system: chord, duration: 200s, ${scenario}, expect: { ideal pointers: stable by 200s }`)
-    .watches[0].holds;
+    .monitors[0].holds;
   expect(isIdeal).toBe(true);
 });
 

@@ -106,7 +106,7 @@ function inspect({ invariants, liveness, limits }: Column, simulation: Simulatio
     const verdict = judgement?.verdict ?? 'no result';
     if (startUs >= atS * SECOND && !judge.verdicts[verdict]?.good) damage.push(`${operation.kind}: ${verdict}`);
   }
-  return simulation.breakdown === null ? damage : [`contract: ${JSON.stringify(simulation.breakdown)}`];
+  return simulation.contractViolation === null ? damage : [`contract: ${JSON.stringify(simulation.contractViolation)}`];
 }
 
 /** Null if the system is as good as new. Save `scenario` as a file to run a failing case. */

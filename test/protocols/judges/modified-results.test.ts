@@ -182,7 +182,7 @@ describe.each(TABLES)('$system.name', ({ system, head, rows }) => {
         return state;
       };
       const modified = modify(system, { name: 'modified', operations: { [role]: { [operation.kind]: handle } } });
-      return run(modified, scenario).watches[0].firstViolation === null;
+      return run(modified, scenario).monitors[0].firstViolation === null;
     };
     expect(holdsWith(correct ?? answer(outcome)), 'with the correct result').toBe(true);
     expect(holdsWith(forbidden), 'with the forbidden result').toBe(false);
@@ -208,8 +208,8 @@ test.each([
   };
   const modified = modify(news, { name: 'modified', messages: { client: { answer: handle } } });
   const script = `script: [${PUBLISH}, ${read(5, 'unread: true')}]`;
-  const { watches, history } = run(modified, `${READER}, duration: 8s, ${script}, expect: { ${UNREAD_LOST}: always }`);
-  expect([history.at(-1).outcome.news.length, watches[0].holds]).toEqual([1 - dropped, holds]);
+  const { monitors, history } = run(modified, `${READER}, duration: 8s, ${script}, expect: { ${UNREAD_LOST}: always }`);
+  expect([history.at(-1).outcome.news.length, monitors[0].holds]).toEqual([1 - dropped, holds]);
 });
 
 test.each([

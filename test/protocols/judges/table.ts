@@ -60,8 +60,8 @@ export function missingIn({ system, properties, answers }: Judges): readonly str
 
 /** What a property says at the end of the mutated run, and of the real one: since when it is false, and why. */
 export function findingsOf(judges: Judges, property: string): readonly (string | null)[] {
-  return bothRuns(judges, judges.properties[property], [property]).map(({ watch }) => {
-    const { holds, sinceUs, lastViolation } = watch(property);
+  return bothRuns(judges, judges.properties[property], [property]).map(({ monitor }) => {
+    const { holds, sinceUs, lastViolation } = monitor(property);
     return holds === true ? null : `${formatDuration(sinceUs)}: ${lastViolation?.message}`;
   });
 }

@@ -14,8 +14,8 @@ export function runNews(parts: Parts, system = news) {
 
 type NewsRun = ReturnType<typeof runNews>;
 
-export function firstViolation({ watch }: NewsRun, name: string): string | null {
-  return watch(name).firstViolation?.violation.message ?? null;
+export function firstViolation({ monitor }: NewsRun, name: string): string | null {
+  return monitor(name).firstViolation?.violation.message ?? null;
 }
 
 export function ask(seconds: number, client: string, name: string, args: Readonly<Record<string, unknown>> = {}) {

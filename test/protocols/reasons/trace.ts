@@ -83,7 +83,7 @@ export class Trace {
       const lastResult = questions.findLast(({ record }) => record)?.record;
       for (const question of questions) {
         const { name: property, record = run.plan.system.properties[property]?.aboutAnswers && lastResult } = question;
-        const violation = run.watches.find(({ name }) => name === property)?.lastViolation;
+        const violation = run.monitors.find(({ name }) => name === property)?.lastViolation;
         const violators = violation?.processes.map((address) => this.nameOf(address)) ?? [];
         const { sentences } = openingSentences(question, run).reason;
         const chain: Step[] = [];

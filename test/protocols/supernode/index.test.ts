@@ -175,7 +175,7 @@ describe('with random faults', () => {
         'removed only after strikes',
         'crashed nodes removed in time',
       ]) {
-        expect(result.watch(name).firstViolation?.violation.message ?? 'none').toBe('none');
+        expect(result.monitor(name).firstViolation?.violation.message ?? 'none').toBe('none');
       }
     },
   );

@@ -122,14 +122,14 @@ describe('superpeers among each other', () => {
       { kind: 'superpeers', active: [0, 1, 3], silent: [2] },
       { kind: 'superpeers', active: [0, 1, 2, 3], silent: [] },
     ]);
-    const { trueIntervals } = result.watch('superpeers know each other');
+    const { trueIntervals } = result.monitor('superpeers know each other');
     expect(trueIntervals).toHaveLength(3);
   });
 
   test('one that leaves says goodbye: no peer waits for a time-out', () => {
     const leaving = at(15 * SECOND, { kind: 'leave', who: named('superpeer-2'), guard: false });
     const result = run({ ...small, variant: 'hardened', actions: [leaving] });
-    expect(result.watch('superpeers know each other').trueIntervals[1].fromUs).toBeLessThan(15.2 * SECOND);
+    expect(result.monitor('superpeers know each other').trueIntervals[1].fromUs).toBeLessThan(15.2 * SECOND);
     expect(result.judged.rehoming.count).toBe(2);
     expect(result.judged.rehoming.maxUs).toBeLessThan(SECOND);
     const described = run({ ...small, actions: [leaving] });
@@ -169,7 +169,7 @@ describe('redundancy', () => {
     );
     const result = run({ ...pairs, actions: [at(15 * SECOND, crash('superpeer-1', 20 * SECOND)), ...searches] });
     expect(result.verdicts('search')).toEqual({ correct: 4 });
-    expect(result.watch('every live peer registered').trueIntervals).toHaveLength(1);
+    expect(result.monitor('every live peer registered').trueIntervals).toHaveLength(1);
     expect(result.judged.rehoming.count).toBe(0);
     expect(result.holds('indexes accurate')).toBe(true);
   });

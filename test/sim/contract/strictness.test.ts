@@ -166,7 +166,7 @@ test.each([
   const { plan } = loadText('system: election\nnodes: 3\nduration: 1m', { systems: new Map([['election', system]]) });
   const simulation = new Simulation(plan);
   simulation.inject(at(0, 'leave', 'peer-0').action, 'leave');
-  expect(simulation.breakdown?.rule).toBe(rule);
+  expect(simulation.contractViolation?.rule).toBe(rule);
 });
 
 describe('world.alive', () => {

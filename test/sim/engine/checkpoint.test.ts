@@ -248,7 +248,7 @@ describe('after a visit to another branch', () => {
     run.inject(fault('restart', 'p1'), 'restart');
     run.restore(down);
     run.run();
-    expect(run.watches[0]).toMatchObject({ holds: false, sinceUs });
+    expect(run.monitors[0]).toMatchObject({ holds: false, sinceUs });
   });
 
   test('a property that waited for its check gets it', () => {
@@ -258,7 +258,7 @@ describe('after a visit to another branch', () => {
     run.run();
     run.restore(down);
     run.run();
-    expect(run.watches[0]).toMatchObject({ holds: false, sinceUs: 10 * MS, checks: 2 });
+    expect(run.monitors[0]).toMatchObject({ holds: false, sinceUs: 10 * MS, checks: 2 });
   });
 });
 

@@ -21,7 +21,7 @@ describe('the same plan gives the same run', () => {
   test('twice, also with an observer, recorded draws and frozen values', async () => {
     await fc.assert(
       fc.property(anyParts, (parts) => {
-        const options = { observer: new StepRecorder(), tape: new RecordedDraws(), freeze: true };
+        const options = { observer: new StepRecorder(), draws: new RecordedDraws(), freeze: true };
         // Without freezing, the properties of an untested system are checked more often.
         const given = randomPlan(parts);
         const plan = { ...given, system: markTested({ ...given.system }) };

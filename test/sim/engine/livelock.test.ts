@@ -17,7 +17,7 @@ describe('time stands still', () => {
     const system = { roles: { peer: { machine: { start: () => null, handle } } }, gauges: () => ({}) };
     const run = new Simulation(planFor({ system, actions: [does(1, 0)] }));
     run.runUntil(Infinity);
-    expect(run.breakdown).toMatchObject({
+    expect(run.contractViolation).toMatchObject({
       rule: 'time advances',
       message: 'the timer tick of p0 fires forever at one virtual time: it is always set again with zero delay',
       timeUs: MS,

@@ -36,7 +36,7 @@ describe('a run', () => {
         const [message] = run.events % 50 === 0 ? run.world.inFlight() : [];
         if (message !== undefined) run.inject({ kind: 'lose', sequence: message.sequence }, 'lose');
       });
-      expect(run).toMatchObject({ nowUs: plan.durationUs, breakdown: null });
+      expect(run).toMatchObject({ nowUs: plan.durationUs, contractViolation: null });
       for (const [reason, count] of Object.entries(run.counters.droppedBy)) if (count > 0) reasons.add(reason);
     }, 5 * numRuns);
     // The plans have met each way to lose a message.
@@ -77,15 +77,15 @@ describe('a run', () => {
 describe('a replay with recorded draws', () => {
   /** Runs the plan once, and returns what an intervention can refer to. */
   function record(plan: Plan) {
-    const tape = new RecordedDraws();
+    const draws = new RecordedDraws();
     const actions = new Set<unknown>();
-    const read = () => tape.currentAction !== undefined && actions.add(tape.currentAction);
-    const original = runToEnd(plan, { observer: new StepRecorder({ read }), tape });
+    const read = () => draws.currentAction !== undefined && actions.add(draws.currentAction);
+    const original = runToEnd(plan, { observer: new StepRecorder({ read }), draws });
     const replay = (intervention: Intervention) => {
-      tape.replayWith(intervention);
-      return runToEnd(plan, { tape });
+      draws.replayWith(intervention);
+      return runToEnd(plan, { draws });
     };
-    return { original, packets: tape.packets, actions: [...actions], replay };
+    return { original, packets: draws.packets, actions: [...actions], replay };
   }
 
   test('is the original run if nothing is changed', async () => {

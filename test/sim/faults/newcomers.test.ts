@@ -43,7 +43,7 @@ function run(faults: readonly object[], more = {}) {
     loadText(JSON.stringify(scenario), { systems: new Map([['guests', system]]) }).plan,
   );
   simulation.run();
-  expect(simulation.breakdown).toBeNull();
+  expect(simulation.contractViolation).toBeNull();
   return simulation;
 }
 

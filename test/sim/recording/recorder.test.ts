@@ -62,7 +62,7 @@ describe('a recorder', () => {
     expect(recorder.recording('stopped').trail.checks).toHaveLength(6);
   });
 
-  test('says that a run broke down, whatever it is told', () => {
+  test('says that a run violated the contract, whatever it is told', () => {
     expect(record([], clerksPlan(script(does('1s', 'faint')))).ended.how).toBe('broken');
   });
 });

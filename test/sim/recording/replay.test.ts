@@ -115,7 +115,7 @@ describe('a replay', () => {
     );
   });
 
-  test('says why, if it broke down', () => {
+  test('says why, if it violated the contract', () => {
     const { replay } = played({ trail: NO_TRAIL }, clerksPlan(script(does('1s', 'faint'))));
     expect(replay.divergence?.instead).toMatch(/^clerk-0 threw .*faints/);
   });

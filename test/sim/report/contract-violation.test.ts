@@ -6,7 +6,7 @@ import { ask, clerks, clerksPlan, does, script } from '../../support/systems/cle
 
 const ABOUT = { title: 'A test', file: 'a.yaml', overrides: [] };
 
-describe('a breakdown', () => {
+describe('a contract violation', () => {
   function brokenWith(parts: Partial<System>, lines = '') {
     const simulation = new Simulation({ ...clerksPlan(lines), system: { ...clerks, ...parts } });
     simulation.runUntil(simulation.plan.durationUs);

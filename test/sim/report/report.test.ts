@@ -262,7 +262,7 @@ describe('the expectations of a run', () => {
         source: 'these tests',
         isFailure: true,
         timeUs: 5 * SECOND,
-        event: simulation.watches[0].firstViolation?.event,
+        event: simulation.monitors[0].firstViolation?.event,
         message: 'greeter-2 is missing',
         states: [{ address: 2, name: 'greeter-2', state: { starts: 1, beats: 4, heard: 12 } }],
         command: 'peerscope scenarios/greet.yaml --seed 7 --until 5s',

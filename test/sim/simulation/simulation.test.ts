@@ -36,20 +36,20 @@ describe('a run', () => {
     expect([struck(firstUs - 1), struck(firstUs)]).toEqual([0, 1]);
   });
 
-  test('repeats a change by hand at its time on the tape, also with fewer events before it', () => {
+  test('repeats a change by hand at its recorded time, also with fewer events before it', () => {
     const actions = [does(1, 0, alarm(1, MS)), { ...at(0, 'crash', 'p1'), afterEvent: 4 }];
-    const [plan, tape] = [planFor({ actions }), new RecordedDraws()];
-    const first = new Simulation(plan, { tape });
+    const [plan, draws] = [planFor({ actions }), new RecordedDraws()];
+    const first = new Simulation(plan, { draws });
     first.step();
-    const { currentAction: act } = tape;
+    const { currentAction: act } = draws;
     first.run();
     const crashUs = (without: readonly unknown[]) => {
-      tape.replayWith({ without: new Set(without) });
+      draws.replayWith({ without: new Set(without) });
       const run = new Simulation(plan);
-      run.setTape(tape);
+      run.setDraws(draws);
       run.run();
       return run.world.process(1).stoppedAtUs;
     };
-    expect([crashUs([]), crashUs([act]), crashUs([tape.currentAction])]).toEqual([2 * MS, 2 * MS + 1, null]);
+    expect([crashUs([]), crashUs([act]), crashUs([draws.currentAction])]).toEqual([2 * MS, 2 * MS + 1, null]);
   });
 });

@@ -26,7 +26,7 @@ export async function expectExampleRun<P extends ProtocolTypes, J>(system: AnySy
     const rating = [verdict, why].filter(Boolean).join(': ') + numbers.join('');
     return `${texts.name(issuer)}: ${texts.operation(operation as never)} → ${result}: ${rating}`;
   });
-  const violations = simulation.watches.flatMap(({ name, lastViolation }) =>
+  const violations = simulation.monitors.flatMap(({ name, lastViolation }) =>
     lastViolation === null ? [] : `${name}: ${lastViolation.message}`,
   );
   const gauges = formatMetrics(system.gauges?.(simulation.world, judged) ?? {});

@@ -34,7 +34,7 @@ export function observeRun<P extends ProtocolTypes, J>(
   const initialSize = simulation.world.size;
   simulation.run();
   for (const name of listCovered(simulation, initialSize)) seen.add(name);
-  const { history, world, judged, watches } = simulation;
+  const { history, world, judged, monitors } = simulation;
   expect(simulation.ended.forgotten, 'operations that the history has dropped').toBe(0);
   return {
     simulation,
@@ -49,8 +49,8 @@ export function observeRun<P extends ProtocolTypes, J>(
       for (const name of properties) expect(system.properties[name].check(world, judged as J), name).toBe(null);
     },
     expectNoViolation() {
-      expect(watches.length, 'properties under `expect`').toBeGreaterThan(0);
-      for (const { name, firstViolation } of watches) expect(firstViolation, name).toBe(null);
+      expect(monitors.length, 'properties under `expect`').toBeGreaterThan(0);
+      for (const { name, firstViolation } of monitors) expect(firstViolation, name).toBe(null);
     },
   };
 }

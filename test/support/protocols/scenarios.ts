@@ -91,7 +91,7 @@ export function missedChanges<P extends ProtocolTypes, J>(system: AnySystem<P, J
   const simulation = new Simulation<P>({ ...planFrom(system, scenario), expect: names.map(watching) });
   const missed = new Set<string>();
   while (simulation.step()) {
-    for (const { name, holds } of simulation.watches) {
+    for (const { name, holds } of simulation.monitors) {
       if (holds !== (system.properties[name].check(simulation.world, simulation.judged as J) === null))
         missed.add(name);
     }

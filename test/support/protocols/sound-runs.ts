@@ -33,7 +33,7 @@ function start<P extends ProtocolTypes, J>(
 /** The first violation of each of these properties, if it had one. */
 export function violationsOf<P extends ProtocolTypes>(simulation: Simulation<P>, names: readonly string[]): string[] {
   return names.flatMap((name) => {
-    const { firstViolation } = simulation.watches.find((watch) => watch.name === name)!;
+    const { firstViolation } = simulation.monitors.find((monitor) => monitor.name === name)!;
     return firstViolation === null ? [] : `${name}: ${firstViolation.violation.message}`;
   });
 }

@@ -195,7 +195,7 @@ describe('an uncaught error', () => {
 });
 
 test('a message to an unknown name ends the run', () => {
-  expect(play('', [['1s', "host.send('n-9', 1)"]]).simulation.breakdown?.message).toBe(
+  expect(play('', [['1s', "host.send('n-9', 1)"]]).simulation.contractViolation?.message).toBe(
     'n-0 sent to "n-9", but no node has this name',
   );
 });

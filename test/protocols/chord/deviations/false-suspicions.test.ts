@@ -27,7 +27,7 @@ expect: { valid ring: always }${faults}`;
     simulation.run();
     const { values } = reportOf(simulation, { title: '', file: 'pauses', overrides: [] });
     const counted = values.find(({ name }) => name === 'live peers taken for dead');
-    return { keepsRing: simulation.watches[0].holds, takenForDead: counted?.value };
+    return { keepsRing: simulation.monitors[0].holds, takenForDead: counted?.value };
   });
 }
 

@@ -89,5 +89,5 @@ test('on a line, the end rule of the exercise fires long before the estimates ar
   expect(onLine('never').summary['rounds until accurate']).toBeGreaterThan(100);
   const stopped = onLine('rounds');
   expect(stopped.summary['rounds until the last stop']).toBeLessThan(50);
-  expect(stopped.watch('means accurate').holds).toBe(false);
+  expect(stopped.monitor('means accurate').holds).toBe(false);
 });

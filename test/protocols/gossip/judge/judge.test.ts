@@ -14,7 +14,7 @@ import { JudgeFixture } from '../judge-fixture.ts';
 function firstViolation(machine: Machine<GossipTypes>, property: 'version monotonic' | 'no fabrication') {
   const system = withMachine(gossip, 'peer', () => machine);
   const parts = { nodes: 2, durationUs: 9 * SECOND, settings: { t1: '2s', files: 0 } };
-  return run(system, parts, { watch: [property] }).watch(property).firstViolation?.violation.message;
+  return run(system, parts, { watch: [property] }).monitor(property).firstViolation?.violation.message;
 }
 
 test('its own versions go back', () => {

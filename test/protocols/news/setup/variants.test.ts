@@ -287,7 +287,7 @@ describe('hardened, under many seeds, faults and loads', () => {
           const isQuiet = loss === 0 && latencyUs < 100 * MILLISECOND;
           const timed = ['areas fail over in time', 'no operation fails needlessly'];
           expect(run.broken.filter((name) => isQuiet || !timed.includes(name))).toEqual([]);
-          if (isQuiet) expect(run.watch('every area is served').holds).toBe(true);
+          if (isQuiet) expect(run.monitor('every area is served').holds).toBe(true);
           expect(run.summary['areas not linearizable']).toBe(0);
           expect(run.summary['areas undecided']).toBe(0);
           tallies.retried += run.summary['retried operations'];

@@ -26,5 +26,5 @@ test.each([
 expect: { removed only after strikes: always }`;
   const run = new Simulation(loadText(text, { systems: only(system) }).plan);
   run.run();
-  expect([run.summary().judged.falseRemovals, run.watches[0].firstViolation === null]).toEqual([removals, holds]);
+  expect([run.summary().judged.falseRemovals, run.monitors[0].firstViolation === null]).toEqual([removals, holds]);
 });

@@ -33,7 +33,7 @@ describe('properties', () => {
     simulation.runUntil(13 * SECOND + 1);
     expect(simulation.judged).toMatchObject({ ghosts: [{ sinceUs: 2 * SECOND }] });
     simulation.run();
-    expect(simulation.watches[0].firstViolation?.violation.message).toContain('died more than 11s ago');
+    expect(simulation.monitors[0].firstViolation?.violation.message).toContain('died more than 11s ago');
   });
 
   test('a node that dies with two registrations is dead in both indexes, until each removes it', () => {

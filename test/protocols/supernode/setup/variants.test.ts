@@ -76,7 +76,7 @@ describe('crossed answers: the answer "found" has no id', () => {
     const result = run({ ...busy, durationUs: 15 * SECOND });
     expect(result.verdicts('find').wrong).toBeGreaterThan(0);
     expect(result.wasViolated('no wrong location')).toBe(true);
-    expect(result.watch('no wrong location').lastViolation?.message).toMatch(/never had file-\d+\.txt/);
+    expect(result.monitor('no wrong location').lastViolation?.message).toMatch(/never had file-\d+\.txt/);
   });
 
   test('with only this flaw fixed, answers do not cross', () => {
@@ -217,7 +217,7 @@ describe('forgotten nodes: a supernode that restarts has forgotten its nodes', (
     });
     for (const name of ['every live node registered', 'indexes accurate']) {
       expect(result.holds(name)).toBe(true);
-      expect(result.watch(name).sinceUs).toBeLessThan(42 * SECOND + 15 * SECOND + 15 * SECOND);
+      expect(result.monitor(name).sinceUs).toBeLessThan(42 * SECOND + 15 * SECOND + 15 * SECOND);
     }
   });
 });

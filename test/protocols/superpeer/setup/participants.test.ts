@@ -186,7 +186,7 @@ expect:
     'bob: list superpeers → north alive | south alive | west alive',
   ]);
   const simulation = played(two + script);
-  expect(simulation.watches.map(({ holds }) => holds)).toEqual([true, true]);
+  expect(simulation.monitors.map(({ holds }) => holds)).toEqual([true, true]);
 });
 
 test('with `uploads: own`, a peer uploads only what it has', () => {

@@ -298,7 +298,7 @@ describe('endless searches: superpeers pass a search on without a mark', () => {
 describe('a peer is registered with only one superpeer', () => {
   test('described: a crashed peer that restarts with another superpeer is registered with two', () => {
     const result = run({ ...crashed, actions: [at(20 * SECOND, crash('peer-2', 2 * SECOND))] });
-    expect(result.watch('registered once').lastViolation?.message).toBe(
+    expect(result.monitor('registered once').lastViolation?.message).toBe(
       'peer-2 is registered with superpeer-1 and with superpeer-2',
     );
   });
@@ -321,7 +321,7 @@ describe('a peer is registered with only one superpeer', () => {
 longProperty.prop([anyFaults], { numRuns: 6 })('hardened, with random faults, none of the flaws shows', (drawn) => {
   const result = run(withFaults(drawn));
   for (const name of ['no peer goes dark', 'no false negative', 'no wrong peer', 'registered once']) {
-    expect(result.watch(name).firstViolation, name).toBeNull();
+    expect(result.monitor(name).firstViolation, name).toBeNull();
   }
   expect(result.verdicts('search').correct).toBeGreaterThan(0);
 

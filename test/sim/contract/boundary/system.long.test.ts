@@ -230,8 +230,8 @@ test.each([
   ['messages', 'message'],
 ])('a system whose %s is named %s does not run with the default', (name, misspelt) => {
   const { [name]: part, ...rest } = createParts();
-  const { breakdown } = new Simulation(planOf(defineSystem({ ...rest, [misspelt]: part })));
-  expect(breakdown?.message).toMatch(new RegExp(`^${misspelt} is .*, expected it under the name ${name}$`));
+  const { contractViolation } = new Simulation(planOf(defineSystem({ ...rest, [misspelt]: part })));
+  expect(contractViolation?.message).toMatch(new RegExp(`^${misspelt} is .*, expected it under the name ${name}$`));
 });
 
 test('a misspelt part that only shows a run does not end it', () => {
@@ -255,7 +255,7 @@ test('a built-in system is guarded only with strict, or with a part of the user'
   expect(planOf(chord).system).toBe(chord);
   expect(planOf(chord, { strict: true }).system.warningLog).toBeDefined();
   const run = new Simulation(planOf({ ...chord, judge: { ...chord.judge, init: throws() } }));
-  expect(run.breakdown.message).toBe('judge.init threw: lost');
+  expect(run.contractViolation.message).toBe('judge.init threw: lost');
 });
 
 test('a function that spreads too many numbers is told what to use', () => {

@@ -44,19 +44,19 @@ test('a workload passes `clients` and `think` on to an operation that has argume
 
 describe('a counterfactual run from a checkpoint', () => {
   function record(load: object) {
-    const tape = new RecordedDraws();
+    const draws = new RecordedDraws();
     const processing = { nodes: 0, time: { exponential: '10ms' } };
-    const run = new Simulation(planCalls({ count: 30, ...load }, { processing }), { tape });
+    const run = new Simulation(planCalls({ count: 30, ...load }, { processing }), { draws });
     run.runUntil(30_000);
     const checkpoint = run.snapshot();
     run.run();
     const recorded = { fingerprint: run.fingerprint, startsMs: startsMs(run), history: run.history };
     const rewind = (intervention = {}) => {
-      tape.replayWith(intervention);
+      draws.replayWith(intervention);
       run.restore(checkpoint);
-      run.setTape(tape);
+      run.setDraws(draws);
     };
-    return { run, tape, recorded, rewind };
+    return { run, draws, recorded, rewind };
   }
 
   test('has the fingerprint of the recorded run if nothing is changed', () => {
@@ -76,8 +76,8 @@ describe('a counterfactual run from a checkpoint', () => {
   });
 
   test('keeps the service times of the other messages if one is removed', () => {
-    const { run, tape, recorded, rewind } = record({ clients: 1, think: '50ms' });
-    rewind({ removed: new Set([tape.packets[0]]) });
+    const { run, draws, recorded, rewind } = record({ clients: 1, think: '50ms' });
+    rewind({ removed: new Set([draws.packets[0]]) });
     run.run();
     expect(run.history.map(({ endUs }) => endUs)).toEqual(recorded.history.map(({ endUs }) => endUs).with(0, null));
   });

@@ -26,7 +26,7 @@ test.each<[string, PlanParts, object | null]>([
   const found = errorOf(() => simulation.run());
   expect(found).toMatchObject({ message: 'not today', place: expected });
   expect(found instanceof SetupError).toBe(true);
-  expect(simulation.breakdown).toBeNull();
+  expect(simulation.contractViolation).toBeNull();
 });
 
 function errorOf(call: () => unknown): unknown {

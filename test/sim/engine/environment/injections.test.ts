@@ -49,7 +49,7 @@ describe('injections', () => {
   test('at the end of the run still take effect and are judged', () => {
     const simulation = fresh({ nodes: 4, durationUs: 1_500_000, check: 100_000 });
     simulation.run();
-    expect(simulation.watches[1]).toMatchObject({ name: 'half are up', holds: true });
+    expect(simulation.monitors[1]).toMatchObject({ name: 'half are up', holds: true });
     const crash = {
       kind: 'crash' as const,
       who: [{ kind: 'range' as const, from: 0, to: 2 }],
@@ -66,7 +66,7 @@ describe('injections', () => {
     expect(live).toEqual([0, 1, 2, 3]);
     simulation.inject({ ...crash, restartAfterUs: null }, 'for good');
     simulation.run();
-    expect(simulation.watches[1]).toMatchObject({ holds: false, sinceUs: 1_500_000 });
+    expect(simulation.monitors[1]).toMatchObject({ holds: false, sinceUs: 1_500_000 });
   });
 });
 
@@ -82,7 +82,7 @@ describe('an injection', () => {
     run.step();
     run.inject(crash, 'crash');
     run.run();
-    expect(run.watches[0]).toMatchObject({ holds: false, sinceUs });
+    expect(run.monitors[0]).toMatchObject({ holds: false, sinceUs });
   });
 
   test.each([
@@ -96,7 +96,7 @@ describe('an injection', () => {
     );
     run.step();
     run.inject(crash, 'crash');
-    expect(run.watches[0].holds).toBe(holds);
+    expect(run.monitors[0].holds).toBe(holds);
   });
 
   test('belongs to no operation, although it follows an event of one', () => {

@@ -47,7 +47,7 @@ test.prop(cases, { numRuns: 12 })(
     const expectations = 'expect: [{ local: stable after 1s }, { plain: stable after 1s }]';
     const { run } = start(hasProblem, inPlace, `seed: ${seed}, nodes: 4, ${FAULTS}, ${expectations}`);
     run.run();
-    const [local, plain] = run.watches.map(({ trueIntervals, lastViolation }) => ({ trueIntervals, lastViolation }));
+    const [local, plain] = run.monitors.map(({ trueIntervals, lastViolation }) => ({ trueIntervals, lastViolation }));
     expect(local).toEqual(plain);
     expect(plain.lastViolation).not.toBeNull();
   },
@@ -77,7 +77,7 @@ test('only the changes that it names are checked again', () => {
     const hasProblem = ({ state }) => ++calls > 0 && state.colour === 0;
     const { run } = start(hasProblem, false, 'nodes: 4, duration: 1m, expect: { local: sometimes }', touchedBy);
     run.run();
-    return { calls, periods: run.watches[0].trueIntervals };
+    return { calls, periods: run.monitors[0].trueIntervals };
   };
   const [all, named] = [count(), count(isNewColour)];
   expect(named.periods).toEqual(all.periods);

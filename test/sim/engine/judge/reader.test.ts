@@ -91,7 +91,7 @@ describe('with a judge that keeps records', () => {
     const expectations = names.map((name) => ({ [name]: 'always' }));
     const scenario = { duration: '5s', script, expect: expectations };
     const run = simulate(withChecks(system, [checks]), scenario).finish();
-    expect(run.simulation.breakdown).toBeNull();
+    expect(run.simulation.contractViolation).toBeNull();
     return names.filter((name) => run.violation(name) !== null);
   }
 

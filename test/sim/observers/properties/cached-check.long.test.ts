@@ -34,9 +34,9 @@ function watchingAll(plan: Plan, system: System): Plan {
  */
 function compareAfterEachEvent(run: Simulation, events: number, readsTime = new Set<string>()): void {
   for (let left = events; left > 0; left--) {
-    const before = run.watches;
+    const before = run.monitors;
     if (!run.step()) break;
-    run.watches.forEach(({ name, holds, lastViolation, checks, checkedUs }, index) => {
+    run.monitors.forEach(({ name, holds, lastViolation, checks, checkedUs }, index) => {
       const property = run.plan.system.properties[name];
       const world = noticingTime(run.world, () => readsTime.add(name));
       const found = checkProperty(property, world, run.judged);
@@ -52,7 +52,7 @@ function compareAfterEachEvent(run: Simulation, events: number, readsTime = new 
       );
     });
   }
-  expect(run.breakdown).toBeNull();
+  expect(run.contractViolation).toBeNull();
 }
 
 function noticingTime(world: World, notice: () => void): World {
@@ -135,8 +135,8 @@ describe('a check', () => {
     const actions = Array.from({ length: STEPS }, (_, step) => does(step + 1, 0));
     const run = new Simulation(planFor({ system, strict, expect: expecting('sure'), actions }));
     run.run();
-    expect(run.watches[0].checks).toBeGreaterThan(STEPS);
-    return { calls, monitor: run.watches[0] };
+    expect(run.monitors[0].checks).toBeGreaterThan(STEPS);
+    return { calls, monitor: run.monitors[0] };
   }
   const stateOf = (world: World, address = 0) => world.process(address).state as Counter;
 
@@ -172,7 +172,7 @@ describe('a check', () => {
 
   test('sees the process of a skipped join, which never starts', () => {
     const run = runToEnd(withProperty((world) => world.size === 2, { actions: [at(1, 'skip', 1), joins(2)] }));
-    expect(run.watches[0]).toMatchObject({ holds: false, sinceUs: 2 * MS });
+    expect(run.monitors[0]).toMatchObject({ holds: false, sinceUs: 2 * MS });
   });
 
   test('is due after a restore for what it had read at the checkpoint', () => {
@@ -185,7 +185,7 @@ describe('a check', () => {
     run.run();
     run.restore(checkpoint);
     run.run();
-    expect(run.watches[0].firstViolation?.timeUs).toBe(3 * MS);
+    expect(run.monitors[0].firstViolation?.timeUs).toBe(3 * MS);
   });
 
   test('that reads something outside of the run is called again at the end', () => {

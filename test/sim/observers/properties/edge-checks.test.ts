@@ -63,7 +63,7 @@ test('frequent faults cost few checks, and their last deadline is still checked'
   const faults = `[{ every: 100ms, until: 54s, pause: { nodes: 2, for: 1ms } }, ${outage(1, 53)}]`;
   const run = start(`faults: ${faults}\nexpect: { fine: stable within 1s of the last fault }`);
   expect(assess(run).result).toBe('passed');
-  expect(run.watches[0].checks).toBeLessThan(100);
+  expect(run.monitors[0].checks).toBeLessThan(100);
 });
 
 test('a checkpoint keeps the next edge', () => {

@@ -9,9 +9,9 @@ import {
 } from '../../../../sim/report/expectations/requirement.ts';
 import { runs } from '../../../support/long.ts';
 import { fc, it, test } from '../../../support/property.ts';
-import { type Look, looks, watchOf } from './looks.ts';
+import { type Look, looks, monitorOf } from './looks.ts';
 
-const at = (...pairs: [number, boolean][]) => watchOf(pairs.map(([timeUs, holds]) => ({ timeUs, holds })));
+const at = (...pairs: [number, boolean][]) => monitorOf(pairs.map(([timeUs, holds]) => ({ timeUs, holds })));
 
 const start = { kind: 'instant', us: 0 } as const;
 const lastFault = { kind: 'last fault' } as const;
@@ -49,10 +49,10 @@ describe('a requirement', () => {
     // The end comes before the deadline, so it is not known.
     [{ ...stable, withinUs: 200 }, '0+', 100, 'open', 0],
   ])('%j, seen %s, is at %d: %s', (requirement, looks, nowUs, standing, atUs) => {
-    const watch = at(
+    const monitor = at(
       ...looks.split(' ').map((look): [number, boolean] => [Number.parseInt(look, 10), look.endsWith('+')]),
     );
-    const ruling = decide(requirement, watch, { nowUs, finished: nowUs === 100, lastDisturbanceUs: 5 });
+    const ruling = decide(requirement, monitor, { nowUs, finished: nowUs === 100, lastDisturbanceUs: 5 });
     expect(ruling).toEqual({ status: standing, atUs });
   });
 });
@@ -106,14 +106,16 @@ describe('the first instant within a window', () => {
 });
 
 test.prop([looks], { numRuns: runs(300) })('stretches and gaps say what each look saw', (seen: readonly Look[]) => {
-  const watch = watchOf(seen);
+  const monitor = monitorOf(seen);
   const covers = (stretch: { fromUs: number; untilUs: number | null }, us: number) =>
     stretch.fromUs <= us && (stretch.untilUs === null || us <= stretch.untilUs);
   for (const { timeUs, holds } of seen) {
-    expect((holds ? watch.trueIntervals : falseIntervals(watch)).some((stretch) => covers(stretch, timeUs))).toBe(true);
+    expect((holds ? monitor.trueIntervals : falseIntervals(monitor)).some((stretch) => covers(stretch, timeUs))).toBe(
+      true,
+    );
   }
   const last = seen[seen.length - 1];
-  expect(trueSince(watch) !== null).toBe(last.holds);
+  expect(trueSince(monitor) !== null).toBe(last.holds);
 });
 
 const us = fc.integer({ min: 0, max: 60 });
@@ -128,16 +130,16 @@ const requirements: fc.Arbitrary<PropertyRequirement> = fc.oneof(
 test.prop([requirements, looks], { numRuns: runs(5000) })(
   'a requirement is broken just when some time in which the property was false is called wrong',
   (requirement, seen) => {
-    const watch = watchOf(seen);
+    const monitor = monitorOf(seen);
     const run = { nowUs: 200, finished: true, lastDisturbanceUs: null };
-    const meanings = falseIntervals(watch).map((gap) => classifyGap(requirement, gap, run));
-    const { status: standing } = decide(requirement, watch, run);
+    const meanings = falseIntervals(monitor).map((gap) => classifyGap(requirement, gap, run));
+    const { status: standing } = decide(requirement, monitor, run);
     if (requirement.kind === 'violated for good') {
-      if (watch.lastBreak?.timeUs !== 0) expect(meanings.includes('shown')).toBe(standing === 'met');
+      if (monitor.lastBreak?.timeUs !== 0) expect(meanings.includes('shown')).toBe(standing === 'met');
       return;
     }
     // A gap does not tell that the property was true for an instant of length 0, just before it.
-    const hasInstant = watch.trueIntervals.some(({ fromUs, untilUs }) => fromUs === untilUs);
+    const hasInstant = monitor.trueIntervals.some(({ fromUs, untilUs }) => fromUs === untilUs);
     if (requirement.kind === 'eventually' && hasInstant) return;
     expect(meanings.includes('wrong')).toBe(standing === 'broken');
   },
@@ -146,8 +148,8 @@ test.prop([requirements, looks], { numRuns: runs(5000) })(
 const ENDED = { nowUs: 10, finished: true, lastDisturbanceUs: null };
 
 describe('a gap', () => {
-  const watchIn = (story: string) =>
-    watchOf(story.split(' ').map((look) => ({ timeUs: Number.parseInt(look, 10), holds: look.endsWith('+') })));
+  const monitorIn = (story: string) =>
+    monitorOf(story.split(' ').map((look) => ({ timeUs: Number.parseInt(look, 10), holds: look.endsWith('+') })));
 
   test.each([
     ['0+ 0-', [[0, null]]],
@@ -161,7 +163,7 @@ describe('a gap', () => {
       ],
     ],
   ])('at the start counts once: %s', (story, gaps) => {
-    expect(falseIntervals(watchIn(story)).map(({ fromUs, untilUs }) => [fromUs, untilUs])).toEqual(gaps);
+    expect(falseIntervals(monitorIn(story)).map(({ fromUs, untilUs }) => [fromUs, untilUs])).toEqual(gaps);
   });
 
   test.each(['violated', 'violated for good'] as const)('shows "%s" from the first microsecond on', (kind) => {

@@ -83,7 +83,7 @@ test('the run stays at its end, and no observer sees the later events', () => {
     run.finished,
     run.plan,
     run.history,
-    run.watches,
+    run.monitors,
     run.series.timesUs.length,
   ];
   const before = read();

@@ -37,11 +37,11 @@ test.each([
   (_, expected, system, changes) => {
     const [lenient, strict] = [start(system, changes, { strict: false }), start(system, changes)];
     lenient.run();
-    expect([lenient.breakdown, listWarnings(lenient)]).toEqual([null, expected]);
+    expect([lenient.contractViolation, listWarnings(lenient)]).toEqual([null, expected]);
     strict.runUntil(Infinity);
     const isFaulty = expected.some((key) => key.startsWith('faulty code'));
     const violation = { rule: 'known names', stack: [expect.stringContaining('modification.test.ts')] };
-    expect(strict.breakdown).toEqual(isFaulty ? expect.objectContaining(violation) : null);
+    expect(strict.contractViolation).toEqual(isFaulty ? expect.objectContaining(violation) : null);
   },
 );
 

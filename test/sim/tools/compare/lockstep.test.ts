@@ -101,7 +101,10 @@ describe('runs in lockstep', () => {
     const lenient = { ...changesItsState, strict: false };
     const both = new Lockstep(playableFromPlan(lenient), playableFromPlan(lenient, true));
     both.play();
-    expect([both.left, both.right].map(({ simulation }) => simulation.breakdown !== null)).toEqual([false, true]);
+    expect([both.left, both.right].map(({ simulation }) => simulation.contractViolation !== null)).toEqual([
+      false,
+      true,
+    ]);
     expect(digestRun(lenient).events).toBe(2);
   });
 });

@@ -111,7 +111,7 @@ test('an exception is known by its message and by the one place that threw it', 
   const throwing: Plan = { ...plan, system: { ...plan.system, roles } };
   const run = new Simulation(throwing);
   run.runUntil(SECOND);
-  const stack = run.breakdown?.stack ?? [];
+  const stack = run.contractViolation?.stack ?? [];
   expect(stack.slice(0, 2)).toEqual([expect.stringContaining('inner'), expect.stringContaining('outer')]);
   expect(runPlan(throwing, {}).failures.map(({ key }) => key)).toEqual([
     `no exception: greeter threw on timer: greeter has # ends at ${stack[0]}`,

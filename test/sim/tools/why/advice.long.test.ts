@@ -15,7 +15,7 @@ function run(scenario, overrides = []) {
   const { expectations, operations } = reportOf(simulation, { file: 'a.yaml', overrides });
   const verdicts = operations.flatMap((each) => each.verdicts);
   const goodShare = sumOf(verdicts, ({ good, count }) => (good ? count : 0)) / sumOf(verdicts, ({ count }) => count);
-  const { trueIntervals } = simulation.watches.find(({ name }) => name === expectations[0].subject) ?? {};
+  const { trueIntervals } = simulation.monitors.find(({ name }) => name === expectations[0].subject) ?? {};
   return { ...expectations[0], simulation, goodShare, trueIntervals };
 }
 

@@ -103,7 +103,7 @@ test('a time limit that passes just before an unrelated result does not get the 
     ),
   );
   run.runUntil(13_000_002);
-  const [{ firstViolation }] = run.watches;
+  const [{ firstViolation }] = run.monitors;
   const [record] = run.history;
   expect(firstViolation.timeUs).toBe(record.endUs);
   expect(openingSentences({ kind: 'answer', record }, run).reason.sentences).not.toEqual([]);

@@ -1,5 +1,5 @@
 /** Why a run has not checked an expectation. The texts are for people; code decides by `cause`. */
-export interface Lack {
+export interface MissingEvidence {
   readonly cause: 'no operation' | 'mistake' | 'impossible entry';
   /** A clause. */
   readonly reason: string;
@@ -7,10 +7,10 @@ export interface Lack {
   readonly remedy: string;
 }
 
-export function lacksOperations(reason: string): Lack {
+export function missingOperations(reason: string): MissingEvidence {
   return { cause: 'no operation', reason, remedy: 'Add such operations, and let some of them succeed.' };
 }
 
-export function formatLack({ reason, remedy }: Lack): string {
+export function formatMissingEvidence({ reason, remedy }: MissingEvidence): string {
   return `${reason}. ${remedy}`;
 }

@@ -7,7 +7,7 @@ import { CachedCheck } from './cached-check.ts';
 import { applyResult, createMonitor, type Interval, type PropertyMonitor } from './property-monitor.ts';
 
 /** One property in a run: its check, and its results. `monitors.ts` decides when to check it. */
-export class Watch<P extends ProtocolTypes> {
+export class MonitoredProperty<P extends ProtocolTypes> {
   readonly name: string;
   readonly property: Property<P>;
   readonly check: CachedCheck<P>;
