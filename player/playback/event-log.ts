@@ -138,7 +138,7 @@ export class EventLog implements StepReader {
     else if (fact.what === 'ended') this.onOperationEnd(fact.record);
     else if (fact.what === 'fault') this.onFault(fact);
     else if (fact.what === 'property') this.onProperty(fact);
-    else if (fact.what === 'breakdown') this.onContractViolation(fact.breakdown);
+    else if (fact.what === 'breakdown') this.onContractViolation(fact.violation);
     if (fact.what === 'event' || fact.what === 'input') this.actor = this.kept.at(-1);
   }
 
@@ -233,9 +233,9 @@ export class EventLog implements StepReader {
     this.add({ kind: 'property', detail, bad: rating === 'wrong', rating });
   }
 
-  private onContractViolation(breakdown: ContractViolation): void {
-    const { rule, process } = breakdown;
-    const why = formatContractViolation(breakdown);
+  private onContractViolation(violation: ContractViolation): void {
+    const { rule, process } = violation;
+    const why = formatContractViolation(violation);
     this.markers.add({ ...this.now(), kind: 'violated', label: rule, why, meaning: 'wrong' });
     const detail = `"${rule}" is violated: ${why}`;
     this.add({ kind: 'property', process: process ?? -1, detail, bad: true, rating: 'wrong' });

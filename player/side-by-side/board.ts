@@ -234,7 +234,7 @@ function buildRow(label: string, moment: Moment, { phases, own, plans }: RowCont
   });
   const failures = describeFailures(counted, nowUs, plan);
   const earlier = describeEarlier(requests, faultUs, nowUs, countRequests(counted, nowUs));
-  const hasBroken = simulation.breakdown !== null && nowUs === simulation.nowUs;
+  const hasBroken = simulation.contractViolation !== null && nowUs === simulation.nowUs;
   return {
     label,
     variant: label.split(', ').includes(plan.variant) ? '' : plan.variant,

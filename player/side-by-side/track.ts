@@ -81,7 +81,7 @@ export class Track {
 
   /** Carries out the action at the last step. @returns whether it has changed anything. */
   inject({ action, label }: TimedInjection): boolean {
-    if (this.simulation.breakdown !== null) return false;
+    if (this.simulation.contractViolation !== null) return false;
     const { changed, lasts } = this.simulation.inject(action, label);
     this.readings[this.readings.length - 1] = this.read();
     return changed > 0 || lasts;

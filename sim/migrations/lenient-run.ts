@@ -22,9 +22,9 @@ export function needsLenience(recording: Recording, plan: Plan): boolean {
   };
   try {
     const { divergence, simulation } = play();
-    if (divergence === null || simulation.breakdown === null) return false;
+    if (divergence === null || simulation.contractViolation === null) return false;
     const lenient = play(false).simulation;
-    return lenient.breakdown === null || lenient.events > simulation.events;
+    return lenient.contractViolation === null || lenient.events > simulation.events;
   } catch (error) {
     // `withTodaysRun` handles outputs that no longer fit.
     if (error instanceof ProgramError) return false;

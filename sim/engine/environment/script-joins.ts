@@ -50,8 +50,8 @@ export function scale<P extends ProtocolTypes>(
   let left = 0;
   for (const address of change.leave) if (engine.lifecycle.remove(engine.processes[address])) left++;
   const isTooSmall = engine.members.listLive().length < size;
-  const lack = isTooSmall ? whyFull(engine) : null;
-  if (lack !== null) noteImpossible(tally, lack);
+  const obstacle = isTooSmall ? whyFull(engine) : null;
+  if (obstacle !== null) noteImpossible(tally, obstacle);
   else if (change.join.length + left === 0) noteNoChange(tally, `${group} already had that size`);
   return joined + left;
 }

@@ -8,7 +8,7 @@ import type { Simulation } from '../../simulation/simulation.ts';
 import { nameOperation, type OperationsReport } from '../metrics/operations.ts';
 import { findEmptyCheck } from './empty-checks.ts';
 import { listEntryOutcomes } from './impossible-entries.ts';
-import { formatLack, type Lack, lacksOperations } from './lack.ts';
+import { formatMissingEvidence, type MissingEvidence, missingOperations } from './missing-evidence.ts';
 import { isUsersProperty, listMissingFields, type MissingField } from './missing-fields.ts';
 import { findRefusedNetwork } from './refused-network.ts';
 import type { Assessment } from './result.ts';
@@ -23,32 +23,33 @@ export function demandEvidence(
   simulation: Simulation,
   operations: readonly OperationsReport[],
 ): Assessment {
-  const lack = simulation.finished && found.standing === 'met' ? findLack(expectation, simulation, operations) : null;
-  if (lack === null) return found;
-  const { cause: unchecked, reason: brief } = lack;
+  const missing =
+    simulation.finished && found.standing === 'met' ? findMissingEvidence(expectation, simulation, operations) : null;
+  if (missing === null) return found;
+  const { cause: unchecked, reason: brief } = missing;
   return {
     ...found,
     standing: 'open',
     brief,
-    finding: `not checked: ${formatLack(lack)}`,
+    finding: `not checked: ${formatMissingEvidence(missing)}`,
     couldNotFail: null,
     unchecked,
   };
 }
 
 /** Why the run so far is no evidence for an expectation that it meets; null if it is. */
-export function findLack(
+export function findMissingEvidence(
   expectation: Expectation,
   simulation: Simulation,
   operations: readonly OperationsReport[],
-): Lack | null {
+): MissingEvidence | null {
   const { kind } = expectation.requirement;
   if (kind !== 'bounds' && !FORBIDS.includes(kind)) return null;
-  const [impossible] = listEntryOutcomes(simulation, operations).flatMap(({ lack }) => lack ?? []);
+  const [impossible] = listEntryOutcomes(simulation, operations).flatMap(({ missing }) => missing ?? []);
   if (impossible !== undefined) return impossible;
-  if (kind === 'bounds') return findRefusedNetwork(simulation) ?? findLackOfJudge(expectation, simulation.plan);
-  const lack = findLackInProperty(expectation.subject.name, simulation, operations);
-  return lack?.cause === 'no operation' && isImplicit(expectation, simulation.plan) ? null : lack;
+  if (kind === 'bounds') return findRefusedNetwork(simulation) ?? findMissingJudge(expectation, simulation.plan);
+  const missing = findMissingPropertyEvidence(expectation.subject.name, simulation, operations);
+  return missing?.cause === 'no operation' && isImplicit(expectation, simulation.plan) ? null : missing;
 }
 
 /** Whether the system has added the expectation, to a scenario that may be about something else. */
@@ -57,22 +58,22 @@ export function isImplicit({ place, subject }: Expectation, { system }: Plan): b
 }
 
 /** Why the property has seen nothing so far; null if it has. */
-export function findLackInProperty(
+export function findMissingPropertyEvidence(
   name: string,
   simulation: Simulation,
   operations: readonly OperationsReport[],
-): Lack | null {
-  const { plan, watches, breakdown } = simulation;
-  if (breakdown !== null) return null;
+): MissingEvidence | null {
+  const { plan, monitors, contractViolation } = simulation;
+  if (contractViolation !== null) return null;
   const refused = findRefusedNetwork(simulation);
   if (refused !== null) return refused;
   const { aboutAnswers } = plan.system.properties[name] ?? {};
   if (aboutAnswers) {
     const kinds = aboutAnswers === true ? Object.keys(plan.system.operations) : aboutAnswers;
     const noun = aboutAnswers === true ? 'operation' : nameOperation(kinds[0]);
-    if (!hasResults(kinds, simulation, operations)) return lacksOperations(`no ${noun} had a result`);
+    if (!hasResults(kinds, simulation, operations)) return missingOperations(`no ${noun} had a result`);
   }
-  const wasFalse = watches.some((monitor) => monitor.name === name && monitor.firstViolation !== null);
+  const wasFalse = monitors.some((monitor) => monitor.name === name && monitor.firstViolation !== null);
   if (wasFalse || !isUsersProperty(name, plan.system)) return null;
   return findMistakenField(name, simulation) ?? findEmptyCheck(name, simulation);
 }
@@ -96,21 +97,21 @@ function hasResults(
   );
 }
 
-function findMistakenField(name: string, simulation: Simulation): Lack | null {
-  const missing = listMissingFields(name, simulation).find(({ isMistake }) => isMistake);
-  return missing === undefined ? null : describeMistakenField(missing);
+function findMistakenField(name: string, simulation: Simulation): MissingEvidence | null {
+  const field = listMissingFields(name, simulation).find(({ isMistake }) => isMistake);
+  return field === undefined ? null : describeMistakenField(field);
 }
 
-export function describeMistakenField(missing: MissingField): Lack {
-  const correction = missing.meant === null ? 'Correct the name.' : `Did you mean "${missing.meant}"?`;
+export function describeMistakenField({ path, meant }: MissingField): MissingEvidence {
+  const correction = meant === null ? 'Correct the name.' : `Did you mean "${meant}"?`;
   return {
     cause: 'mistake',
-    reason: `it reads ${missing.path}, which does not exist`,
+    reason: `it reads ${path}, which does not exist`,
     remedy: `${correction} If the field is optional, test it with "in".`,
   };
 }
 
-function findLackOfJudge({ subject, requirement }: Expectation, { system }: Plan): Lack | null {
+function findMissingJudge({ subject, requirement }: Expectation, { system }: Plan): MissingEvidence | null {
   const countsWrong = findShare(system, subject.name)?.verdicts.includes('wrong') === true;
   if (!countsWrong || hasJudge(system) || requirement.kind !== 'bounds' || (requirement.min ?? 0) > 0) return null;
   return { cause: 'mistake', reason: 'the system has no judge', remedy: 'Give it one, or no result can be wrong.' };

@@ -71,10 +71,10 @@ export function playOut<Value>(simulation: Simulation, awaited: readonly Wait[],
     return { coolDownUs: null, obstacle: `${impossible}. With a \`cool-down\`, they can end within the run` };
   const maxEvents = Math.max(MIN_EVENTS, EVENTS_PER_EVENT_OF_RUN * events);
   return simulation.lookAhead(awaited, maxEvents, (): PlayedOut<Value> => {
-    const { breakdown, finished, nowUs } = simulation;
+    const { contractViolation, finished, nowUs } = simulation;
     const coolDownUs = Math.ceil(((plan.coolDownUs ?? 0) + nowUs - endUs) / SECOND) * SECOND;
-    if (breakdown !== null) {
-      const violation = `the system violates "${breakdown.rule}" after the end, at ${formatDuration(nowUs)}`;
+    if (contractViolation !== null) {
+      const violation = `the system violates "${contractViolation.rule}" after the end, at ${formatDuration(nowUs)}`;
       return { coolDownUs, obstacle: `${violation}. ${describeCoolDown(coolDownUs)}` };
     }
     if (finished) return { coolDownUs, value: read() };
@@ -135,7 +135,7 @@ export function readSettled<Value>(
   { simulation, window, statistics: atEnd }: MeasuredWindow,
   read: (settled: RunStatistics) => Value,
 ): Value {
-  if (!simulation.finished || simulation.breakdown !== null) return read(atEnd);
+  if (!simulation.finished || simulation.contractViolation !== null) return read(atEnd);
   const kinds = atEnd.operations.filter(isBiased).map(({ operation }) => operation);
   const time = window ?? measuredTime(simulation.plan);
   const awaited = listAwaited(

@@ -22,7 +22,7 @@ export function followsUpdates({ system }: Simulation['plan'], name: string): bo
 
 /** The statistics with the later values of all metrics that have a `pendingShare`; null if no update is worth waiting for. */
 export function playOutUpdates({ simulation, statistics, window }: MeasuredWindow): PlayedOut<RunStatistics> | null {
-  if (!simulation.finished || simulation.breakdown !== null) return null;
+  if (!simulation.finished || simulation.contractViolation !== null) return null;
   const { fromUs, untilUs } = window ?? measuredTime(simulation.plan);
   const time = { fromUs, untilUs: Math.min(untilUs, simulation.nowUs + 1) };
   const played = rememberFor(simulation, `updates ${fromUs} ${untilUs}`, () => playOutValues(simulation, time));

@@ -51,7 +51,7 @@ describe.each(Object.entries(RUNS))('%s', (system, keys) => {
     const rates = fc.record({ joins: rate, leaves: rate, crashes: rate });
     const property = fc.property(fc.nat(), rates, (seed, churn) => {
       const { simulation, notes } = runWith(seed, '70s', churn);
-      expect(simulation.breakdown).toBeNull();
+      expect(simulation.contractViolation).toBeNull();
       const context = textContextOf(simulation);
       const texts = notes.map((note) => valueText('note', note, context));
       expect(texts.filter((text) => /^$|undefined|NaN|\[object/.test(text))).toEqual([]);

@@ -58,17 +58,17 @@ describe.each([
 
   test('shows as described', () => {
     const described = run(gossip, { ...parts, variant: 'described' }, { watch });
-    for (const name of breaks) expect(described.watch(name).firstViolation, name).not.toBeNull();
+    for (const name of breaks) expect(described.monitor(name).firstViolation, name).not.toBeNull();
   });
 
   test(`shows without ${trait} alone`, () => {
     const almost = run(gossip, { ...parts, traits: { [trait]: false } }, { watch });
-    expect(breaks.some((name) => almost.watch(name).firstViolation !== null)).toBe(true);
+    expect(breaks.some((name) => almost.monitor(name).firstViolation !== null)).toBe(true);
   });
 
   test('does not show hardened', () => {
     const hardened = run(gossip, parts, { watch });
-    for (const name of breaks) expect(hardened.watch(name).firstViolation, name).toBeNull();
+    for (const name of breaks) expect(hardened.monitor(name).firstViolation, name).toBeNull();
   });
 });
 

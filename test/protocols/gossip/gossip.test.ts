@@ -39,21 +39,21 @@ const ALWAYS: readonly PropertyName[] = (Object.keys(gossip.properties) as Prope
 // Convergence asks for an expiry that a new version arrives within; with one minute and these periods it does not
 // always.
 describe('the real machine', () => {
-  const { watch } = run(gossip, eventful);
+  const { monitor } = run(gossip, eventful);
 
   test.each(ALWAYS)('%s: always', (name) => {
-    expect(watch(name).firstViolation?.violation.message).toBeUndefined();
-    expect(watch(name).checks).toBeGreaterThan(10);
+    expect(monitor(name).firstViolation?.violation.message).toBeUndefined();
+    expect(monitor(name).checks).toBeGreaterThan(10);
   });
 
   test('all up to date: not at first, but in the end', () => {
-    expect(watch('all up to date').firstViolation).not.toBeNull();
-    expect(watch('all up to date').holds).toBe(true);
+    expect(monitor('all up to date').firstViolation).not.toBeNull();
+    expect(monitor('all up to date').holds).toBe(true);
   });
 
   test('no false suspicion: always, without faults and with enough time', () => {
     const quiet = { ...eventful, actions: [], settings: { ...eventful.settings, suspicion: '3m' } };
-    expect(run(gossip, quiet).watch('no false suspicion').firstViolation).toBeNull();
+    expect(run(gossip, quiet).monitor('no false suspicion').firstViolation).toBeNull();
   });
 });
 
@@ -81,7 +81,7 @@ describe('every step of whole runs is pure', () => {
         { watch: ['version monotonic', 'no fabrication'], freeze: true },
       );
       expect(simulation.events).toBeGreaterThan(50);
-      for (const { firstViolation } of simulation.watches) expect(firstViolation).toBeNull();
+      for (const { firstViolation } of simulation.monitors) expect(firstViolation).toBeNull();
     }
   });
 });

@@ -133,7 +133,7 @@ describe('scaling', () => {
       actions: [scaled('commission3', 2), at(20 * SECOND, crash('commission1')), at(20 * SECOND, crash('commission2'))],
     });
     expect(up(run, 'commission3')).toEqual(['commission3', 'commission3-1', 'commission3-2']);
-    expect(run.watch('every area is served').holds).toBe(true);
+    expect(run.monitor('every area is served').holds).toBe(true);
     expect(run.broken).toEqual([]);
   });
 
