@@ -56,8 +56,9 @@ export async function serve<P extends ProtocolTypes>(
   system: System<P, any, any, any>,
   options: ServeOptions,
 ): Promise<LiveProcess<P>> {
-  const { self, file, onError = console.error } = options;
-  const { book, config, spec } = prepare(system as unknown as System, options);
+  const { file, onError = console.error, ...network } = options;
+  const { self } = network;
+  const { book, config, spec } = prepare(system as unknown as System, network);
   const durable = file === undefined ? null : readData(file);
   const endpoint = new Endpoint({
     self,
@@ -129,13 +130,13 @@ export async function serve<P extends ProtocolTypes>(
 }
 
 /** The configuration and the boot value are those of a scenario with the same settings. */
-function prepare(system: System, options: ServeOptions) {
-  const { addresses, self, nodes = addresses.length } = options;
+function prepare(system: System, options: Omit<ServeOptions, 'file' | 'onError'>) {
+  const { addresses, self, nodes = addresses.length, ...parts } = options;
   if (listHostedCode(system).length > 0) throw new RangeError(HOSTED_CODE_REFUSAL);
   if (addresses.length > MAX_LIVE_ADDRESSES) throw new RangeError(`expected at most ${MAX_LIVE_ADDRESSES} addresses`);
   if (addresses[self] === undefined) throw new RangeError(`self: found ${self}, expected an index of addresses`);
   const book = addresses.map(parseAddress);
-  const { config, participants, seed } = planOf(system, { ...options, nodes });
+  const { config, participants, seed } = planOf(system, { ...parts, nodes });
   const setup = { nodes, participants, seed, random: new Streams(seed).setup, absent: new Set<Address>() };
   const specs = system.membership.populate(config, setup);
   if (specs.length !== book.length)

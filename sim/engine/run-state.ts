@@ -17,10 +17,7 @@ export class RunState<P extends ProtocolTypes> {
 
   // The clock and the events
 
-  /**
-   * Virtual time, in whole microseconds. It never decreases, unless a user's program has put a
-   * negative time into the plan (`negative-times.ts`).
-   */
+  /** Virtual time, in whole microseconds. It never decreases. */
   nowUs = 0;
   /**
    * The future event list, ordered by time and then by sequence number. No event in it is earlier

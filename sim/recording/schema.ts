@@ -2,7 +2,7 @@
 
 import { z } from 'zod';
 import { parseClock, truncatedUs } from '../base/parse-clock.ts';
-import { isFault } from '../faults/kinds.ts';
+import { zAction } from '../scenario/check-parts.ts';
 import { MAX_GROUP, MAX_JOINS } from '../scenario/language/bounds.ts';
 import { zDuration } from '../scenario/language/units.ts';
 import type { Action } from '../scenario/plan.ts';
@@ -26,8 +26,7 @@ const UNKNOWN = '0'.repeat(16);
 const action = z.string().transform((text, context): Action => {
   try {
     const value = JSON.parse(findExcess(text) === null ? text : '') as Action;
-    const isKnown = isFault(value) || ['join', 'scale', 'operation'].includes(value.kind);
-    if (isKnown && !exceedsLimits(value)) return value;
+    if (zAction.safeParse(value).success && !exceedsLimits(value)) return value;
   } catch {
     // Reported below.
   }

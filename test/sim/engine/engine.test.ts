@@ -4,8 +4,7 @@ import { Engine } from '../../../sim/engine/engine.ts';
 import { CALM, CONNECT, START } from '../../../sim/engine/event-kind.ts';
 import { moveEvent } from '../../../sim/engine/stored-event.ts';
 import { Simulation } from '../../../sim/index.ts';
-import { ALL } from '../../../sim/scenario/selector.ts';
-import { constant, does, fault, MS, planFor, runToEnd } from '../../support/engine/scripted-runs.ts';
+import { does, MS, planFor } from '../../support/engine/scripted-runs.ts';
 import { ask, echo } from '../../support/engine/scripted-system.ts';
 
 describe('a mistake of the engine fails an assertion, and is no violation of the system:', () => {
@@ -61,23 +60,5 @@ describe("a user's mistake fails no assertion:", () => {
     timer.kind = 'second';
     run.run();
     expect(run.world.process(0).state).toBe(2);
-  });
-
-  test.each([
-    ['pause', { nodes: 0, for: '1s' }, 'forUs'],
-    ['partition', { between: [0, 1], for: '1s' }, 'forUs'],
-    ['crash', { nodes: 0, restart: '1s' }, 'restartAfterUs'],
-  ])("a program's %s with a negative duration", (kind, entry, field) => {
-    const action = { ...fault(kind, entry), [field]: -MS };
-    expect(runToEnd({ actions: [{ atUs: 10 * MS, action }] }).finished).toBe(true);
-    const run = new Simulation(planFor({}));
-    run.inject(action, kind);
-    run.run();
-    expect(run.finished).toBe(true);
-  });
-
-  test("a negative latency in a program's plan", () => {
-    const network = { links: [{ from: ALL, to: ALL, bothWays: true, latency: constant(-1) }] };
-    expect(runToEnd({ network, actions: [does(10, 0, ask(1, echo(1)))] }).finished).toBe(true);
   });
 });

@@ -222,6 +222,7 @@ describe('in a draft,', () => {
   test.each([
     [inject({ kind: 'join', count: 1_000 }), 'right'],
     [inject({ kind: 'join', count: 1_001 }), NO_ACTION],
+    [inject({ kind: 'pause', who: [{ kind: 'all' }], forUs: -1 }), NO_ACTION],
     [inject({ kind: 'scale', size: 100_000 }), 'right'],
     [inject({ kind: 'scale', size: 100_001 }), NO_ACTION],
     [inject({ kind: 'operation' }), 'right'],

@@ -132,7 +132,7 @@ testTranscripts('./testdata/sessions.txt', {
     nodes: 3,
     durationUs: 1_000 * MS,
     churn: [
-      { sessions: sessions({ length: constant(0.001), downtime: constant(1_000), equilibrium: true }), untilUs: -1 },
+      { sessions: sessions({ length: constant(0.001), downtime: constant(1_000), equilibrium: true }), untilUs: 0 },
     ],
   },
   'a trace with the names of processes is about those, until the last moment of the churn': {
