@@ -26,15 +26,15 @@ has chromium-headless-shell || install_packages chromium-headless-shell
 [ -z "$(list_missing)" ] || install_packages $(list_missing)
 missing=($(list_missing))
 
-# Go must be 1.21 or newer, and Debian 12 has 1.19.
-has_go() { [[ "$(go env GOVERSION 2> /dev/null)" =~ go1\.([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 21 ]; }
+# Go must be 1.24 or newer, and Debian 12 has 1.19.
+has_go() { [[ "$(go env GOVERSION 2> /dev/null)" =~ go1\.([0-9]+) ]] && [ "${BASH_REMATCH[1]}" -ge 24 ]; }
 go_folder="${XDG_CACHE_HOME:-$HOME/.cache}/peerscope/ci-go"
 has_go || export PATH="$go_folder/bin:$PATH"
 if ! has_go && has micromamba; then
   micromamba create -y -p "$go_folder" -c conda-forge go-nocgo > /dev/null || true
   has_go || missing+=(go)
 elif ! has_go; then
-  echo 'SKIPPED: the tests of Go programs. Install Go 1.21 or newer, or micromamba.'
+  echo 'SKIPPED: the tests of Go programs. Install Go 1.24 or newer, or micromamba.'
 fi
 
 if [ ${#missing[@]} -gt 0 ]; then

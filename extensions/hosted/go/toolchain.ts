@@ -19,7 +19,7 @@ export type Target = Readonly<Record<string, string>>;
 
 export const WASM: Target = { GOOS: 'js', GOARCH: 'wasm', CGO_ENABLED: '0' };
 
-const OLDEST_MINOR = 21;
+const OLDEST_MINOR = 24;
 
 const ADVICE = `Install Go 1.${OLDEST_MINOR} or newer (go.dev/dl), and put \`go\` on the PATH.`;
 
@@ -33,9 +33,8 @@ export function findToolchain(folder: string): Toolchain {
   const [version, root, module] = stdout.split(/\r?\n/);
   const minor = Number(/go1\.(\d+)/.exec(version)?.[1]);
   if (!(minor >= OLDEST_MINOR)) throw new ProgramError(`${version || 'This Go'} is too old. ${ADVICE}`);
-  // It moved in Go 1.24.
-  const glue = ['lib', 'misc'].map((parent) => join(root, parent, 'wasm/wasm_exec.js')).find(existsSync);
-  if (glue === undefined) throw new ProgramError(`The Go in ${root} has no wasm_exec.js. ${ADVICE}`);
+  const glue = join(root, 'lib/wasm/wasm_exec.js');
+  if (!existsSync(glue)) throw new ProgramError(`The Go in ${root} has no wasm_exec.js. ${ADVICE}`);
   return { glue: readFileSync(glue, 'utf8'), root, minor, isInModule: module.endsWith('go.mod') };
 }
 

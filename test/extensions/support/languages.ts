@@ -22,7 +22,7 @@ export const hasPython = () =>
   process.platform !== 'win32' &&
   isInstalled('Python 3.9 or newer', process.env.PEERSCOPE_PYTHON || 'python3', '-V', 9);
 
-export const hasGo = () => isInstalled('Go 1.21 or newer', 'go', 'version', 21);
+export const hasGo = () => isInstalled('Go 1.24 or newer', 'go', 'version', 24);
 
 /** Until the test ends. Vitest would restore it only after it has loaded the next file. */
 export function setEnv(name: string, value: string): void {

@@ -6,7 +6,6 @@ import { type AnyFunction, outside, real } from '../outside.ts';
 import { withRefusals } from '../refusals.ts';
 import { TextDecoder, TextEncoder } from '../web/encoding.ts';
 import type { AbortSignal } from '../web/events.ts';
-import { Buffer } from './buffer.ts';
 import { inspectOptions } from './console.ts';
 import { createError, requireType } from './errors.ts';
 import { addAbortListener } from './events.ts';
@@ -65,7 +64,6 @@ export function createUtil(): object {
   const debuglog = () => Object.assign(() => {}, { enabled: false });
   return withRefusals('util', {
     ...borrowAll(util, /^(formatWith|is[A-Z]|stripVT|toUSV|getSystemError|inherits|parseEnv)/),
-    ...('isBuffer' in util && { isBuffer: Buffer.isBuffer }),
     format: borrow((...args: unknown[]) => util.formatWithOptions(inspectOptions, ...args)),
     inspect: createInspect(),
     _extend: Object.assign,
