@@ -1,7 +1,8 @@
 // The API reference of the npm package: a page for each public module, with its declarations and their comments.
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { API, SymbolFlags } from 'typescript/sync';
 
 const MODULES = ['index', 'protocol', 'systems', 'test', 'hosted', 'live'];
 
@@ -20,30 +21,37 @@ export function writeReference(types, out) {
   }
 }
 
-/** Compiler and formatter start each statement at the margin, and indent the rest. */
-const STATEMENT = /^(?:\/\*\*(?:(?!\*\/)[\s\S])*\*\/\n)?export .*(?:\n[ }\])>].*)*/gm;
+/** Empty lines, and the comments that are only for maintainers. */
+const LEADING_NOTES = /^(?:\s|\/\/.*)+/;
 
 /**
  * What a module exports, by name: the declaration with its comment, and the file that has it.
  * @param {string} file a source, or its types @returns {Map<string, { text: string, file: string }>}
  */
 export function exportsOf(file) {
-  const found = new Map();
-  const ending = file.endsWith('.d.ts') ? '.d.ts' : '.ts';
-  for (const [text] of readFileSync(file, 'utf8').matchAll(STATEMENT)) {
-    const [, declared] =
-      /^export (?:declare )?(?:abstract )?(?:function\*?|const|class|interface|type) (\w+)/m.exec(text) ?? [];
-    const [, listed, path] = /^export (?:type )?(?:\*|\{([^}]*)\}) from ['"](.*)['"]/m.exec(text) ?? [];
-    // A function may have several signatures.
-    if (declared !== undefined)
-      found.set(declared, { text: found.has(declared) ? `${found.get(declared).text}\n${text}` : text, file });
-    if (path === undefined) continue;
-    // What comes from another package has its comment here.
-    const there = path.endsWith('.ts') ? exportsOf(join(dirname(file), path.replace(/\.ts$/, ending))) : null;
-    for (const each of listed?.match(/\w+( as \w+)?(?=\s*(,|$))/g) ?? there?.keys() ?? []) {
-      const [own, name = own] = each.split(' as ');
-      found.set(name, there?.get(own) ?? { text, file });
-    }
-  }
-  return found;
+  using compiler = new API();
+  // Without the standard library and packages, the compiler reads only our files.
+  const { checker } = compiler.createProgram([resolve(file)], { noLib: true, types: [] }).getProject();
+  const module = checker.getSymbolOfSourceFile(resolve(file));
+  if (module === undefined) throw new Error(`${file} is no module`);
+  return new Map(
+    checker.getExportsOfModule(module).map((exported) => {
+      const declared = exported.flags & SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported;
+      // What comes from another package has its comment where we export it.
+      const isOurs = declared.declarations.some(({ path }) => !path.includes('/node_modules/'));
+      // A function may have several signatures.
+      const statements = (isOurs ? declared : exported).declarations
+        .flatMap((each) => each.resolve() ?? [])
+        .map(findStatement);
+      const text = statements
+        .map((each) => `${each.jsDoc?.at(-1)?.getText() ?? ''}\n${each.getText()}`.replace(LEADING_NOTES, ''))
+        .join('\n');
+      return [exported.name, { text, file: statements[0].getSourceFile().fileName }];
+    }),
+  );
+}
+
+/** @param {import('typescript/ast').Node} node @returns {import('typescript/ast').Node} */
+function findStatement(node) {
+  return node.parent === node.getSourceFile() ? node : findStatement(node.parent);
 }

@@ -26,3 +26,7 @@ test('a type has its comment and all its fields', () => {
     /## SceneCurve\n\n`+ts\n\/\*\* A count that grows[^#]*readonly endUs: number;\n}\n`+\n/,
   );
 });
+
+test('a union has all its members, also if they have comments', () => {
+  expect(/^export type FailureReason =[^#]*/m.exec(pageOf('protocol'))?.[0]).toMatch(/'refused'[^#]*'reset';/);
+});
