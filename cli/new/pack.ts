@@ -4,7 +4,7 @@
  */
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { InputError } from '../../loader/process/errors.ts';
@@ -19,28 +19,40 @@ export interface Tarball {
 /** The folder of `scripts/bundle/code-cache.mjs`. Its files have the paths of this computer. */
 const CODE_CACHE = 'compiled';
 
+const PAGES = ['README.md', 'CHANGELOG.md'];
+const RELATIVE_LINK = /\[([^\]]*)\]\(([^):#]+)(#[^)]*)?\)/g;
+
 /** @throws InputError if that fails. */
 export function pack(): Tarball {
   const root = isClone ? PROJECT : join(PROJECT, '..');
-  const copy = mkdtempSync(join(tmpdir(), 'peerscope-'));
-  try {
-    const build = join(copy, 'build');
-    if (isClone) outputOf(spawnSync(process.execPath, ['scripts/package.mjs', build], { cwd: root, encoding: 'utf8' }));
-    else cpSync(PROJECT, build, { recursive: true, filter: (path) => basename(path) !== CODE_CACHE });
-    for (const name of ['README.md', 'CHANGELOG.md', 'LICENSE']) cpSync(join(root, name), join(copy, name));
-    // Scripts and tools are for a clone, and npm would warn about them.
-    const { scripts, devDependencies, workspaces, allowScripts, ...manifest } = JSON.parse(
-      readFileSync(join(root, 'package.json'), 'utf8'),
-    );
-    writeFileSync(join(copy, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
-    // On Windows, npm is a script that only a shell starts.
-    const name = outputOf(spawnSync('npm pack --silent', { cwd: copy, shell: true, encoding: 'utf8' })).trim();
-    const content = readFileSync(join(copy, name));
-    const hash = createHash('sha256').update(content).digest('hex').slice(0, 8);
-    return { name: name.replace(/\.tgz$/, `-${hash}.tgz`), content };
-  } finally {
-    rmSync(copy, { recursive: true, force: true });
-  }
+  using copy = mkdtempDisposableSync(join(tmpdir(), 'peerscope-'));
+  const build = join(copy.path, 'build');
+  if (isClone) outputOf(spawnSync(process.execPath, ['scripts/package.mjs', build], { cwd: root, encoding: 'utf8' }));
+  else cpSync(PROJECT, build, { recursive: true, filter: (path) => basename(path) !== CODE_CACHE });
+  for (const name of [...PAGES, 'LICENSE', 'package.json']) cpSync(join(root, name), join(copy.path, name));
+  adaptToPackage(copy.path);
+  // On Windows, npm is a script that only a shell starts.
+  const name = outputOf(spawnSync('npm pack --silent', { cwd: copy.path, shell: true, encoding: 'utf8' })).trim();
+  const content = readFileSync(join(copy.path, name));
+  const hash = createHash('sha256').update(content).digest('hex').slice(0, 8);
+  return { name: name.replace(/\.tgz$/, `-${hash}.tgz`), content };
+}
+
+/** Rewrites the files beside `build/`, which were written for a clone. */
+export function adaptToPackage(folder: string): void {
+  const rewrite = (name: string, change: (text: string) => string) =>
+    writeFileSync(join(folder, name), change(readFileSync(join(folder, name), 'utf8')));
+  rewrite('package.json', (text) => {
+    // npm would warn about the scripts and the tools.
+    const { scripts, devDependencies, workspaces, allowScripts, ...manifest } = JSON.parse(text);
+    return `${JSON.stringify(manifest, null, 2)}\n`;
+  });
+  // The manual and the scenarios are in `build/`. The package has no sources, so a link to one becomes text.
+  const relink = (link: string, text: string, path: string, section = '') => {
+    if (PAGES.includes(path) || path.startsWith('build/')) return link;
+    return existsSync(join(folder, 'build', path)) ? `[${text}](build/${path}${section})` : text;
+  };
+  for (const name of PAGES) rewrite(name, (text) => text.replace(RELATIVE_LINK, relink));
 }
 
 function outputOf({ status, stdout, stderr, error }: SpawnSyncReturns<string>): string {
