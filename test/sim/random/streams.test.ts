@@ -14,9 +14,7 @@ describe('forked streams', () => {
       disturbed[moved].double();
       for (const name of names) {
         const same = draws(still[name], 5).join() === draws(disturbed[name], 5).join();
-        expect(moved).toEqual(moved);
-        expect(name).toEqual(name);
-        expect(same).toEqual(name !== moved);
+        expect(same, `${name}, after a draw on ${moved}`).toBe(name !== moved);
       }
       expect(draws(disturbed.ofProcess(3), 5)).toEqual(draws(still.ofProcess(3), 5));
     }

@@ -6,7 +6,7 @@ import { runs } from '../../../../support/long.ts';
 
 const Mbit = 1_000_000;
 
-const line = (name: string, bitsPerSecond: number) => ({ name, bitsPerSecond });
+const line = (name: string, bitsPerSecond: number) => ({ name, bitsPerSecond, entry: -1 });
 
 describe('fair shares', () => {
   test('a full line gives the same to each, and what one cannot use goes to the others', () => {
@@ -41,7 +41,7 @@ describe('fair shares', () => {
 });
 
 test('a share of a line is a whole number, and at least a bit per second', () => {
-  const shares = (bitsPerSecond: number) => fairShares(indices(3).map(() => [{ name: 'up', bitsPerSecond }]));
+  const shares = (bitsPerSecond: number) => fairShares(indices(3).map(() => [line('up', bitsPerSecond)]));
   expect([shares(11), shares(2)]).toEqual([
     [3, 3, 3],
     [1, 1, 1],
