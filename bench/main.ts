@@ -1,6 +1,6 @@
 /** `npm run bench`: the time and memory of whole commands, alone or in turn with another revision. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { mkdtempDisposableSync, readdirSync, statSync } from 'node:fs';
 import { cpus, loadavg, tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { InvalidArgumentError, Option, program } from '@commander-js/extra-typings';
@@ -94,8 +94,8 @@ async function printGrowth(tables: readonly GrowthTable[], installation: Install
 }
 
 async function withSetup(installation: Installation, measure: (setup: Setup) => Promise<Sample>): Promise<Sample> {
-  const scratch = mkdtempSync(join(tmpdir(), 'peerscope-'));
-  return measure({ installation, cores, scratch }).finally(() => rmSync(scratch, { recursive: true }));
+  using scratch = mkdtempDisposableSync(join(tmpdir(), 'peerscope-'));
+  return await measure({ installation, cores, scratch: scratch.path });
 }
 
 function describeRow({ name, description, onRequest }: (typeof LISTED)[number]): string {

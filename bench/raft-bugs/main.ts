@@ -3,7 +3,7 @@
  * put into a copy of the gallery's Raft, and hunted on one thread for a limited processor time.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Argument, program } from '@commander-js/extra-typings';
@@ -61,17 +61,13 @@ function hunt(bug: RaftBug, folder: string): { seconds: number; results: readonl
 
 /** Prints the bug's line. @returns whether it was found. */
 function measure(bug: RaftBug): boolean {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-bug-'));
-  try {
-    const { seconds, results } = hunt(bug, folder);
-    const index = results.findIndex(({ failures }) => failures.length > 0);
-    const [verdict, seeds] = index < 0 ? ['missed', results.length] : ['found', index + 1];
-    const cost = `${seconds.toFixed(1).padStart(5)} s ${String(seeds).padStart(6)} seeds`;
-    console.log(`${bug.name.padEnd(27)}${verdict.padEnd(7)}${cost}  ${results[index]?.failures[0].property ?? ''}`);
-    return index >= 0;
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'raft-bug-'));
+  const { seconds, results } = hunt(bug, folder.path);
+  const index = results.findIndex(({ failures }) => failures.length > 0);
+  const [verdict, seeds] = index < 0 ? ['missed', results.length] : ['found', index + 1];
+  const cost = `${seconds.toFixed(1).padStart(5)} s ${String(seeds).padStart(6)} seeds`;
+  console.log(`${bug.name.padEnd(27)}${verdict.padEnd(7)}${cost}  ${results[index]?.failures[0].property ?? ''}`);
+  return index >= 0;
 }
 
 // The first command of a checkout builds its bundle, which is no part of a hunt.

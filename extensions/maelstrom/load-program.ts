@@ -25,9 +25,7 @@ export async function loadProgramSystems(code: Code): Promise<readonly System[]>
 /** The program in virtual time. */
 export function loadProgram(code: Code): Promise<Program> {
   const key = JSON.stringify(code);
-  const program = loaded.get(key) ?? loadInRuntime(code);
-  loaded.set(key, program);
-  return program;
+  return loaded.getOrInsertComputed(key, () => loadInRuntime(code));
 }
 
 /** Null if no runtime can make the program deterministic. @throws InputError if it does not exist. */

@@ -6,7 +6,7 @@
  * but not as int32: nothing in here uses bit operations on an identifier.
  */
 import { sha1 } from '@noble/hashes/legacy.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 
 export const MIN_ID_BITS = 3;
 export const MAX_ID_BITS = 52;
@@ -64,7 +64,7 @@ export function highestBit(n: number): number {
 
 /** The SHA-1 of a name, as 40 digits: its identifier on the largest possible ring. */
 export function hashToFullIdentifier(name: string): string {
-  return bytesToHex(sha1(utf8ToBytes(name)));
+  return sha1(utf8ToBytes(name)).toHex();
 }
 
 /** The top idBits of a full identifier: its identifier on this ring. */

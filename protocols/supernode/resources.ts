@@ -1,5 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { z } from 'zod';
 import { SetupError } from '../../sim/protocol.ts';
 import type { Item } from '../common/holder-index.ts';
@@ -37,7 +37,7 @@ const CONTENT_BY_HASH = /^urn:sha256:([0-9a-f]{64})$/;
 
 /** A resource's id: the SHA-256 of its content. */
 export function hashContent(content: string): string {
-  return CONTENT_BY_HASH.exec(content)?.[1] ?? bytesToHex(sha256(utf8ToBytes(content)));
+  return CONTENT_BY_HASH.exec(content)?.[1] ?? sha256(utf8ToBytes(content)).toHex();
 }
 
 export function hashFile(file: File): Resource {

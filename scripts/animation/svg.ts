@@ -48,9 +48,7 @@ function groupByLifetime(frames: readonly ReadonlySet<string>[]) {
       if (frames[from - 1]?.has(shape)) continue;
       let until = from + 1;
       while (frames[until]?.has(shape)) until++;
-      const group = groups.get(`${from} ${until}`) ?? { from, until, shapes: [] };
-      groups.set(`${from} ${until}`, group);
-      group.shapes.push(shape);
+      groups.getOrInsert(`${from} ${until}`, { from, until, shapes: [] }).shapes.push(shape);
     }
   }
   return [...groups.values()];
@@ -110,7 +108,7 @@ function paletteColour(index: number): string {
   const parts = [36, 6, 1].map((unit) =>
     index >= 232 ? 8 + 10 * (index - 232) : level(Math.floor((index - 16) / unit) % 6),
   );
-  return `#${Buffer.from(parts).toString('hex')}`;
+  return `#${Uint8Array.from(parts).toHex()}`;
 }
 
 function drawText(text: string, x: number, y: number, { colour, isBold }: Pen): string {

@@ -1,9 +1,9 @@
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 
 /** The SHA-256 of a scenario's text, as `sha256sum` prints it for the file. */
 export function sha256Hex(text: string): string {
-  return bytesToHex(sha256(utf8ToBytes(text)));
+  return sha256(utf8ToBytes(text)).toHex();
 }
 
 /** A fast hash of a text, the same in every run: 32-bit FNV-1a over UTF-16 code units, as a signed integer. */

@@ -86,22 +86,16 @@ const themes = new Map<string, Theme>();
 /** The same theme is the same object. */
 export function getTheme(colours: Colours, large = false, ascii = false): Theme {
   const key = `${colours} ${large} ${ascii}`;
-  const theme = themes.get(key) ?? newTheme(colours, large, ascii);
-  themes.set(key, theme);
-  return theme;
+  return themes.getOrInsertComputed(key, () => newTheme(colours, large, ascii));
 }
 
 function newTheme(colours: Colours, large: boolean, ascii: boolean): Theme {
   const known = new Map<Style | null, Map<Style | null, string>>();
-  const change = (from: Style | null, to: Style | null) => {
-    const next = known.get(from) ?? new Map<Style | null, string>();
-    known.set(from, next);
-    const found =
-      next.get(to) ??
-      escapeSequence(styleCodes(from, PALETTES[colours], large), styleCodes(to, PALETTES[colours], large));
-    next.set(to, found);
-    return found;
-  };
+  const codesOf = (style: Style | null) => styleCodes(style, PALETTES[colours], large);
+  const change = (from: Style | null, to: Style | null) =>
+    known
+      .getOrInsertComputed(from, () => new Map())
+      .getOrInsertComputed(to, () => escapeSequence(codesOf(from), codesOf(to)));
   return { colours, large, ascii, change };
 }
 

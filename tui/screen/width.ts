@@ -17,9 +17,7 @@ export function widthOf(text: string): number {
 }
 
 function widthOfOne(character: string): number {
-  const width = widths.get(character) ?? stringWidth(character);
-  widths.set(character, width);
-  return width;
+  return widths.getOrInsertComputed(character, stringWidth);
 }
 
 const segmenter = new Intl.Segmenter();
@@ -95,9 +93,7 @@ export function wrap(text: string, columns: number): readonly string[] {
   if (columns <= 0) return [];
   const key = `${columns} ${text}`;
   if (wrapped.size > MAX_WRAPPED) wrapped.clear();
-  const lines = wrapped.get(key) ?? wrapAnsi(text, columns, { hard: true }).split('\n');
-  wrapped.set(key, lines);
-  return lines;
+  return wrapped.getOrInsertComputed(key, () => wrapAnsi(text, columns, { hard: true }).split('\n'));
 }
 
 /** The same in at most that many rows. If the text goes on, the last row ends with `…`. */

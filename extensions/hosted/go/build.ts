@@ -98,16 +98,12 @@ function compile(
 function withCachedOutput(path: string, write: (output: string) => void): Uint8Array {
   const cache = findCacheFolder('go');
   const cached = join(cache, `${createHash('sha256').update(path).digest('hex').slice(0, 20)}.wasm`);
-  const folder = fs.mkdtempSync(join(tmpdir(), 'peerscope-build-'));
-  const output = join(folder, 'main.wasm');
-  try {
-    orNull(() => fs.copyFileSync(cached, output));
-    write(output);
-    const wasm = fs.readFileSync(output);
-    storeInCache(cached, wasm);
-    evictOldest(cache, MAX_CACHE_BYTES);
-    return wasm;
-  } finally {
-    fs.rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = fs.mkdtempDisposableSync(join(tmpdir(), 'peerscope-build-'));
+  const output = join(folder.path, 'main.wasm');
+  orNull(() => fs.copyFileSync(cached, output));
+  write(output);
+  const wasm = fs.readFileSync(output);
+  storeInCache(cached, wasm);
+  evictOldest(cache, MAX_CACHE_BYTES);
+  return wasm;
 }

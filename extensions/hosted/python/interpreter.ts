@@ -37,9 +37,7 @@ export function findInterpreter(shebang: readonly string[], folder: string): Int
     ? [chosen.includes('/') ? resolveSetting(chosen) : chosen]
     : [...new Set([...named, 'python3', 'python'])];
   const key = JSON.stringify([commands, folder, process.env.PATH]);
-  const interpreter = found.get(key) ?? findFirst(commands, folder);
-  found.set(key, interpreter);
-  return interpreter;
+  return found.getOrInsertComputed(key, () => findFirst(commands, folder));
 }
 
 /** A path in an environment variable. npm and `./peerscope` leave the user's folder, and name it in `INIT_CWD`. */

@@ -42,9 +42,7 @@ const servers = new Map<string, Server>();
 export function getServer(python: string, hashSeed = 0): Server {
   const env = makeEnvironment(hashSeed);
   const key = JSON.stringify([python, env]);
-  const server = servers.get(key) ?? new Server(python, env);
-  servers.set(key, server);
-  return server;
+  return servers.getOrInsertComputed(key, () => new Server(python, env));
 }
 
 function makeEnvironment(hashSeed: number): NodeJS.ProcessEnv {

@@ -7,7 +7,7 @@
  */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, constants, mkdtempSync, openSync, rmSync } from 'node:fs';
+import { closeSync, constants, mkdtempDisposableSync, openSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -82,17 +82,13 @@ export class Child {
 
 /** Node's own pipes are sockets, which a program cannot open as `/dev/stdin` or `/dev/stderr`. */
 function createPipes(count: number): { readonly read: number; readonly write: number }[] {
-  const folder = mkdtempSync(join(tmpdir(), 'peerscope-pipes-'));
-  const paths = Array.from({ length: count }, (_, index) => join(folder, String(index)));
-  try {
-    execFileSync('mkfifo', paths);
-    return paths.map((path) => ({
-      read: openSync(path, constants.O_RDONLY | constants.O_NONBLOCK),
-      write: openSync(path, constants.O_WRONLY),
-    }));
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'peerscope-pipes-'));
+  const paths = Array.from({ length: count }, (_, index) => join(folder.path, String(index)));
+  execFileSync('mkfifo', paths);
+  return paths.map((path) => ({
+    read: openSync(path, constants.O_RDONLY | constants.O_NONBLOCK),
+    write: openSync(path, constants.O_WRONLY),
+  }));
 }
 
 function readLines(fd: number, lines: string[]): Socket {

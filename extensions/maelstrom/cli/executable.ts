@@ -1,5 +1,5 @@
 /** The command that starts the program of `--bin` as a real process. */
-import { accessSync, constants, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { accessSync, constants, mkdtempDisposableSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, extname, join } from 'node:path';
 import type { Shell } from '../../../cli/shell/shell.ts';
@@ -26,13 +26,11 @@ const DEFAULT_HINT = 'a script must begin with a line such as "#!/usr/bin/env ru
 /** Builds the program if it needs that, and removes the build afterwards. @throws InputError */
 export async function withCommand<T>(code: Code, { env }: Shell, use: (command: Command) => Promise<T>): Promise<T> {
   if (process.platform === 'win32') throw new InputError('Real processes need Linux or macOS. On Windows, use WSL.');
-  const folder = tryOrExplain(`the temporary folder ${tmpdir()}`, () => mkdtempSync(join(tmpdir(), 'peerscope-bin-')));
-  try {
-    const words = [...(await findWords(code, folder)), ...(code.args ?? [])];
-    return await use({ words, cwd: resolveUserPath('.', env) });
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = tryOrExplain(`the temporary folder ${tmpdir()}`, () =>
+    mkdtempDisposableSync(join(tmpdir(), 'peerscope-bin-')),
+  );
+  const words = [...(await findWords(code, folder.path)), ...(code.args ?? [])];
+  return await use({ words, cwd: resolveUserPath('.', env) });
 }
 
 /** @param folder takes what is built. */
