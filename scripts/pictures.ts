@@ -3,7 +3,7 @@
  * README and `docs/`. By default it takes all pictures.
  */
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -45,49 +45,44 @@ const COMPARISONS = {
 const names = process.argv.slice(2);
 const isWanted = (name: string) => names.length === 0 || names.includes(name);
 
-const folder = mkdtempSync(join(tmpdir(), 'peerscope-'));
-const browser = await launch();
+using folder = mkdtempDisposableSync(join(tmpdir(), 'peerscope-'));
+await using browser = await launch();
 mkdirSync('docs/pictures', { recursive: true });
-try {
-  for (const { name, scenario, at, vary = [], click, key, isDark } of PICTURES.filter(({ name }) => isWanted(name))) {
-    const file = join(folder, `${name}.html`);
-    const options = vary.flatMap((factor) => ['--vary', factor]);
-    execFileSync('node', ['scripts/sim.mjs', 'page', scenario, ...options, '--out', file], { stdio: 'ignore' });
-    const page = await browser.newPage({
-      viewport: { width: 1280, height: 800 },
-      colorScheme: isDark ? 'dark' : 'light',
-    });
-    page.setDefaultTimeout(120_000);
-    await page.goto(`${pathToFileURL(file).href}${at === undefined ? '' : `#${at}`}`);
-    // The timeline knows the whole run a little later.
-    const ready = '[data-fingerprint][aria-busy=false] .bar[data-complete=true], .side-by-side[aria-busy=false]';
-    await page.locator(ready).waitFor();
-    if (click !== undefined) await page.locator(click).first().click({ force: true });
-    if (key !== undefined) await page.keyboard.press(key);
-    if (key === 'y') await page.locator('.causes[aria-busy=false]').waitFor({ state: 'attached' });
-    await page.waitForTimeout(500);
-    await page.screenshot({ path: `docs/pictures/${name}.png` });
-    await page.close();
-    console.log(`docs/pictures/${name}.png`);
-  }
-  if (isWanted('study')) {
-    const study = ['study', 'scenarios/studies/papers/chord-figure-10b.yaml', '--out', folder];
-    execFileSync('node', ['scripts/sim.mjs', ...study], { stdio: 'ignore' });
-    const page = await browser.newPage({ viewport: { width: 1000, height: 760 }, colorScheme: 'light' });
-    await page.goto(pathToFileURL(join(folder, 'report.html')).href);
-    await page.screenshot({ path: 'docs/pictures/study.png' });
-    console.log('docs/pictures/study.png');
-  }
-  for (const [name, plot] of Object.entries(COMPARISONS).filter(([name]) => isWanted(`comparison-${name}`))) {
-    const [study] = name.split('-');
-    const out = join(folder, study);
-    execFileSync('node', ['scripts/sim.mjs', 'study', `studies/comparison/${study}`, '--out', out], {
-      stdio: 'ignore',
-    });
-    copyFileSync(join(out, `plot-${plot}.svg`), `docs/pictures/comparison-${name}.svg`);
-    console.log(`docs/pictures/comparison-${name}.svg`);
-  }
-} finally {
-  await browser.close();
-  rmSync(folder, { recursive: true });
+for (const { name, scenario, at, vary = [], click, key, isDark } of PICTURES.filter(({ name }) => isWanted(name))) {
+  const file = join(folder.path, `${name}.html`);
+  const options = vary.flatMap((factor) => ['--vary', factor]);
+  execFileSync('node', ['scripts/sim.mjs', 'page', scenario, ...options, '--out', file], { stdio: 'ignore' });
+  const page = await browser.newPage({
+    viewport: { width: 1280, height: 800 },
+    colorScheme: isDark ? 'dark' : 'light',
+  });
+  page.setDefaultTimeout(120_000);
+  await page.goto(`${pathToFileURL(file).href}${at === undefined ? '' : `#${at}`}`);
+  // The timeline knows the whole run a little later.
+  const ready = '[data-fingerprint][aria-busy=false] .bar[data-complete=true], .side-by-side[aria-busy=false]';
+  await page.locator(ready).waitFor();
+  if (click !== undefined) await page.locator(click).first().click({ force: true });
+  if (key !== undefined) await page.keyboard.press(key);
+  if (key === 'y') await page.locator('.causes[aria-busy=false]').waitFor({ state: 'attached' });
+  await page.waitForTimeout(500);
+  await page.screenshot({ path: `docs/pictures/${name}.png` });
+  await page.close();
+  console.log(`docs/pictures/${name}.png`);
+}
+if (isWanted('study')) {
+  const study = ['study', 'scenarios/studies/papers/chord-figure-10b.yaml', '--out', folder.path];
+  execFileSync('node', ['scripts/sim.mjs', ...study], { stdio: 'ignore' });
+  const page = await browser.newPage({ viewport: { width: 1000, height: 760 }, colorScheme: 'light' });
+  await page.goto(pathToFileURL(join(folder.path, 'report.html')).href);
+  await page.screenshot({ path: 'docs/pictures/study.png' });
+  console.log('docs/pictures/study.png');
+}
+for (const [name, plot] of Object.entries(COMPARISONS).filter(([name]) => isWanted(`comparison-${name}`))) {
+  const [study] = name.split('-');
+  const out = join(folder.path, study);
+  execFileSync('node', ['scripts/sim.mjs', 'study', `studies/comparison/${study}`, '--out', out], {
+    stdio: 'ignore',
+  });
+  copyFileSync(join(out, `plot-${plot}.svg`), `docs/pictures/comparison-${name}.svg`);
+  console.log(`docs/pictures/comparison-${name}.svg`);
 }

@@ -88,9 +88,7 @@ export function describeHolders(file: ShownFile, nameOf: (process: number) => st
     ];
   };
   const bySide = new Map(
-    Map.groupBy(file.copies, ({ side }) => side)
-      .entries()
-      .map(([side, own]) => [side, own.flatMap(describe)]),
+    [...Map.groupBy(file.copies, ({ side }) => side)].map(([side, own]) => [side, own.flatMap(describe)]),
   );
   for (const side of file.lacking ?? []) bySide.set(side, [NO_COPY]);
   const holders = [...bySide.keys()].sort().flatMap((side, index): RichText => {

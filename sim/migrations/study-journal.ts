@@ -1,4 +1,6 @@
 /** Turns the lines that earlier releases wrote into the journal of a study into today's. */
+import { addFormerReadings, FIRST_WITHOUT_GUESSES } from './former-readings.ts';
+import { isEarlier } from './releases.ts';
 
 interface StoredLine {
   /** The hash of the code that made the run. */
@@ -24,4 +26,12 @@ export function migrateStudyJournal<Line extends StoredLine>(
   return lines
     .filter(({ fingerprint, broke }) => fingerprint !== '' || broke === undefined)
     .map((line) => ({ ...line, version: line.version ?? releases.get(line.code) ?? null }));
+}
+
+/** The overrides that repeat the run of a line today. The line keeps its own, because they identify the run. */
+export function migrateOverrides(
+  { version, set }: { readonly version: string | null; readonly set: readonly string[] },
+  scenario: string,
+): readonly string[] {
+  return isEarlier(version ?? '0', FIRST_WITHOUT_GUESSES) ? addFormerReadings(scenario, set) : set;
 }

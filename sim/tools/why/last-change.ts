@@ -81,7 +81,7 @@ function differs(before: unknown, after: unknown, reads: Reads): boolean {
   if (Object.is(before, after)) return false;
   if (!isContainer(before) || !isContainer(after)) return true;
   if (reads.hasKeys && Object.keys(before).join() !== Object.keys(after).join()) return true;
-  return reads.fields.entries().some(([field, inner]) => differs(before[field], after[field], inner));
+  return [...reads.fields].some(([field, inner]) => differs(before[field], after[field], inner));
 }
 
 /** Null if the recorded part of the run has no such step. @throws OutOfTime */

@@ -87,8 +87,7 @@ function routeMessages(messages: readonly Message[], board: Board): readonly Dra
       message.fate === 'arrived' &&
       passages.filter(({ entering, leaving }) => entering !== leaving).length > 2;
     if (isDetour || passages.length === 0 || !passages.every(isClear)) continue;
-    for (const passage of passages)
-      uses.set(passage.index, [...(uses.get(passage.index) ?? []), { ...message, ...passage }]);
+    for (const passage of passages) uses.getOrInsert(passage.index, []).push({ ...message, ...passage });
     arrows.push({ ...message, path });
   }
   return arrows;
