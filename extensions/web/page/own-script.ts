@@ -21,6 +21,8 @@ export async function bundleOwnSystems(entry: string, env = process.env): Promis
       platform: 'browser',
       mainFields: ['browser', 'main', 'module'],
       keepNames: true,
+      // In one script, a top-level `using` would last until the last module has run.
+      supported: { using: false },
       // A script has no `import.meta`, and an HTML file must not tell the user's paths.
       define: {
         'import.meta': JSON.stringify({ url: 'file:///', dirname: '/' }),
