@@ -298,6 +298,8 @@ describe('with random faults', () => {
 test('the results, violations and metrics of a small run with faults', async () => {
   const scenario = `variant: described, nodes: 5, config: { superpeers: 2, catalogue: 6, numFiles: 2, phase: together },
     faults: [{ at: 4s, crash: { nodes: peer-1, restart: after 7s } },
-      { at: 5s, crash: { nodes: superpeer-2, restart: after 1s } }, { at: 8s, leave: peer-2 }]`;
+      { at: 5s, crash: { nodes: superpeer-2, restart: after 1s } }, { at: 8s, leave: peer-2 }],
+    script: [{ at: 7s, download: { node: peer-4, resource: file-1 } }, { at: 7s, changeResource: { node: peer-4 } },
+      { at: 7s, search: { node: peer-2, resource: file-9 } }, { at: 8001ms, upload: { node: peer-2 } }]`;
   await expectExampleRun(superpeer, scenario);
 });
