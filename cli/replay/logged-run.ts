@@ -7,7 +7,7 @@ import { formatCommand, setOptions } from '../../sim/report/code.ts';
 import { type Report, type RunMetadata, reportOf } from '../../sim/report/report.ts';
 import { durationText } from '../../sim/scenario/language/quantities.ts';
 import type { ReplayOptions } from '../commands/running.ts';
-import { print } from '../run/headless.ts';
+import { print } from '../run/print.ts';
 import type { Shell } from '../shell/shell.ts';
 
 /**

@@ -10,7 +10,7 @@ import { type IncompleteFile, incompleteLines, warnOfIncomplete } from '../../..
 import { Outputs } from '../../../cli/files/outputs.ts';
 import type { OutputTarget } from '../../../cli/files/target.ts';
 import { liveReport } from '../../../cli/replay/logged-run.ts';
-import { print } from '../../../cli/run/headless.ts';
+import { print } from '../../../cli/run/print.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../../../cli/shell/exit-code.ts';
 import { MODULE_OPTIONS, resolveEntry } from '../../../cli/shell/modules.ts';
 import { printLines, type Shell, withSignalHandler } from '../../../cli/shell/shell.ts';

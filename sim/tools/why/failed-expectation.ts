@@ -1,107 +1,114 @@
-/** Selects and orders what an explanation says about a failed expectation and its control experiments. */
+/** Finds the failed expectation that a question belongs to, and reads what the whole run says about it. */
 
-import { explainRecordedOnly } from '../../recording/outputs.ts';
+import { capitalize } from '../../base/format.ts';
+import { UNSERVED } from '../../contract/engine-verdicts.ts';
+import { listSettlingMetrics } from '../../contract/metric-table.ts';
+import { isModified, MODIFIED } from '../../contract/modification.ts';
+import { isBuiltInProperty, propertiesOf } from '../../contract/progress.ts';
+import { evaluateExpectations } from '../../report/expectations/assess.ts';
+import type { ExpectationResult } from '../../report/expectations/result.ts';
 import type { Expectation, Plan } from '../../scenario/plan.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import type { ControlRunner } from './control-runner.ts';
-import {
-  causeSentence,
-  type Failed,
-  fixSentences,
-  noDifferenceSentence,
-  suspectSentence,
-  untriedSentences,
-} from './control-sentences.ts';
-import type { Controls, Difference } from './controls.ts';
+import type { HasTime } from '../runs/time-limit.ts';
+import { ControlRunner } from './control-runner.ts';
+import type { Failed } from './control-sentences.ts';
+import { Controls } from './controls.ts';
 import type { Entry } from './entries.ts';
-import type { Example } from './example.ts';
-import type { Findings } from './findings.ts';
-import type { Sentence } from './question.ts';
+import { type Example, findExample, listFailureSensitive, unservedSentences } from './example.ts';
+import { listDeclaredFixes } from './fixes.ts';
+import type { RunQuestion, Sentence, WhyQuestion } from './question.ts';
+import { describeRecovery } from './recovery.ts';
 import { sentence } from './sentences.ts';
+import type { Trait } from './setup.ts';
 
-/** What the whole run says about the failed expectation that a question belongs to. */
+/** Each example costs a pass over all operations, and a scenario may have thousands of faults. */
+const MAX_EXAMPLES = 32;
+
+/** It has all that it needs of the run, which may then move on. */
 export interface FailedExpectation extends Failed {
   readonly expectation: Expectation;
   readonly runner: ControlRunner;
   readonly controls: Controls;
-  /** Its value and the meaning of its subject, for a `RunQuestion`. */
+  /** For a question about the run: the expectation's value, and the meaning of its subject. */
   readonly finding: readonly Sentence[];
   readonly unserved: readonly Sentence[];
-  /** One from the start, and one from the time of each of the first faults. */
-  readonly examples: readonly { readonly fromUs: number; readonly example: Example | null }[];
+  /** For a question about the run: one from the start, and one from the time of each of the first faults. */
+  examples: readonly { readonly fromUs: number; readonly example: Example | null }[];
+  /** Says when the property becomes true; null if that is not known. */
+  recovery: Sentence | null;
+  /** For a question about a property: what is wrong with it at the end of the run. */
+  readonly finalViolation?: string | undefined;
 }
 
-/** What the analysis of `why.ts` knows so far, apart from the control experiments. */
-export interface AnalysisState {
-  readonly run: Simulation;
-  /** The plan of that run, with its injections. */
-  readonly plan: Plan;
-  /** Whether the question is about the whole run, and not about one event. */
-  readonly isAboutRun: boolean;
-  /** The result of the replays; null before they begin. */
-  readonly findings: Findings | null;
-  /** Says whether the property holds later; null if that is not known. */
-  readonly recovery: Sentence | null;
-  readonly warnings: readonly Sentence[];
-  /** Whether a limit has ended the analysis. */
-  readonly isStopped: boolean;
-  /** Whether the control experiments on the entries of the scenario have all been run. */
-  readonly hasAllControls: boolean;
+/** For a question about one event. A wrong result belongs first to the property that it violated. */
+export function findFailedExpectation(question: WhyQuestion, run: Simulation, hasTime: HasTime) {
+  const { plan } = run;
+  const results = evaluateExpectations(run);
+  const failed = plan.expect.filter((_, index) => results[index].result === 'failed');
+  const isViolatedByIt = (each: Expectation) =>
+    question.kind === 'answer' && results[plan.expect.indexOf(each)].firstViolatedUs === question.us;
+  const expectation = failed.find(isViolatedByIt) ?? failed.find((each) => isConcerned(each, question, plan));
+  if (expectation === undefined) return null;
+  const prepared = prepareControls(expectation, results, run, hasTime);
+  if (question.kind !== 'property') return prepared;
+  const recovery = describeRecovery(expectation, question.us, run);
+  const property = plan.system.properties[question.name];
+  return { ...prepared, recovery, finalViolation: property && run.checkNow(property)?.message };
 }
 
-export function describeControls(failed: FailedExpectation, state: AnalysisState, isFinal: boolean) {
-  const { controls, finding, unserved } = failed;
-  const example = chooseExample(failed);
-  const { findings, plan, run, isAboutRun, warnings } = state;
-  const isTrusted = findings?.ending.isInvalid !== true;
-  const named = chooseNamedCause(controls, state);
-  const differences = isTrusted ? [...new Set([...named, ...controls.causes, ...controls.confirmed])] : [];
-  const causes = differences.map((each) => causeSentence(each, named.includes(each), failed, findings, run));
-  const suspects = state.isStopped ? controls.suspects.map((each) => suspectSentence(each, failed)) : [];
-  const bug = isTrusted && controls.fix !== null ? fixSentences(controls.fix, failed, plan) : [];
-  const hasFoundNothing = state.hasAllControls && bug.length === 0 && causes.length === 0;
-  const none = isFinal && isTrusted && hasFoundNothing ? [noDifferenceSentence(controls)] : [];
-  const obstacle = isAboutRun ? explainRecordedOnly(plan) : null;
-  // Without a cause, a violated invariant is explained first.
-  const isEarly = isAboutRun || causes.length > 0 || failed.expectation.requirement.kind !== 'always';
-  const recovery = isEarly && state.recovery !== null ? [state.recovery] : [];
+export function isConcerned({ subject }: Expectation, question: WhyQuestion, { system }: Plan): boolean {
+  if (question.kind !== 'answer') return question.kind === 'property' && subject.name === question.name;
+  if (subject.kind === 'property') return isBuiltInProperty(system, subject.name);
+  return listFailureSensitive(system, subject.name).includes(question.record.operation.kind);
+}
+
+/** For a question about the run. Its expectation need not be one of the scenario, and then has no result. */
+export function readFailedExpectation({ expectation, outcome }: RunQuestion, run: Simulation, hasTime: HasTime) {
+  const { expect, system } = run.plan;
+  const results = evaluateExpectations(run);
+  const result: ExpectationResult | undefined = results[expect.indexOf(expectation)];
+  const prepared = prepareControls(expectation, results, run, hasTime);
+  const { name } = expectation.subject;
+  const settling = listSettlingMetrics(system).find((each) => each.name === name);
+  const meaning = (propertiesOf(system)[name] ?? system.metrics[name] ?? settling)?.description;
+  const finding = result ? [capitalize(result.finding), meaning ?? []].flat().map((text) => sentence(text)) : [];
+  const faults = prepared.controls.entries.filter((entry) => entry.kind === 'disturbance');
+  const timesUs = [...new Set([0, ...faults.map(startUsOf)])].sort((one, other) => one - other);
+  const examples = timesUs
+    .slice(0, MAX_EXAMPLES)
+    .map((fromUs) => ({ fromUs, example: findExample(expectation, result?.measured ?? Infinity, run, fromUs) }));
+  return { ...prepared, outcome, finding, unserved: unservedSentences(expectation, run), examples };
+}
+
+function prepareControls(
+  expectation: Expectation,
+  results: readonly ExpectationResult[],
+  run: Simulation,
+  hasTime: HasTime,
+): FailedExpectation {
+  const result: ExpectationResult | undefined = results[run.plan.expect.indexOf(expectation)];
+  const measured = expectation.subject.kind === 'metric' ? (result?.measured ?? null) : null;
+  const runner = new ControlRunner(run, expectation, results, hasTime);
+  const controls = new Controls(runner, measured === null ? null : result.margin);
   return {
-    hasRecovery: recovery.length > 0,
-    stated: new Set(causes.flatMap(({ stated }) => (stated === undefined ? [] : [stated]))),
-    hasCause: causes.length > 0 || warnings.length > 0,
-    causes: [...causes.map((each) => each.sentence), ...suspects],
-    bug,
-    lead: [
-      ...recovery,
-      ...(isAboutRun ? none : []),
-      ...(obstacle === null ? [] : [sentence(`No control experiment was run: ${obstacle}`)]),
-      // The sentence of a cause has the value too.
-      ...(causes.length > 0 && failed.measured !== null ? [] : finding),
-      ...warnings,
-      ...unserved,
-      ...(example === null ? [] : [example.sentence]),
-    ],
-    remarks: listRemarks(controls, none, state),
+    expectation,
+    runner,
+    controls,
+    measured,
+    outcome: null,
+    finding: [],
+    unserved: [],
+    examples: [],
+    recovery: null,
   };
 }
 
-/** The control experiment that is called the cause, unless a replay has found one. Empty if there is none. */
-function chooseNamedCause({ causes }: Controls, { findings, isAboutRun }: AnalysisState): readonly Difference[] {
-  if (findings?.leadingCause) return [];
-  // A control is about the whole run, so it may also remove what follows the event of the question.
-  const untilUs = isAboutRun ? Infinity : (findings?.failureUs ?? 0);
-  const mayBeCause = (entry: Entry) => !entry.isDefault && startUsOf(entry) <= untilUs;
-  return causes.filter(({ entries }) => entries.every(mayBeCause)).slice(0, 1);
-}
-
-/** @param noDifference says that no control experiment made a difference; empty if one did. */
-function listRemarks(controls: Controls, noDifference: readonly Sentence[], state: AnalysisState): Sentence[] {
-  const remarks: Sentence[] = [];
-  const hasEventCauses = Boolean(state.findings?.causes.size);
-  if (!state.isAboutRun && !hasEventCauses && controls.failsBySeed.length > 0) remarks.push(...noDifference);
-  const wasInterrupted = state.isStopped && !state.hasAllControls;
-  if (wasInterrupted) remarks.push(...untriedSentences(controls));
-  return remarks;
+/** The traits whose bugs are known to have the symptoms of this failure. */
+export function listLikelyFixes({ expectation, examples, unserved }: FailedExpectation, plan: Plan): readonly Trait[] {
+  const verdicts = examples.flatMap(({ example }) => example?.record.judgement?.verdict ?? []);
+  const symptoms = [...(unserved.length > 0 ? [UNSERVED] : []), expectation.subject.name, ...verdicts];
+  const undo: readonly Trait[] = isModified(plan) ? [[MODIFIED, false]] : [];
+  return [...new Map([...undo, ...symptoms.flatMap((symptom) => listDeclaredFixes(plan, symptom))])];
 }
 
 /** An operation that ended before a cause is no example of it. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { reportToJson } from '../../../cli/run/headless.ts';
+import { reportToJson } from '../../../cli/run/print.ts';
 import { paletteFor } from '../../../cli/shell/terminal.ts';
 import { reportText } from '../../../cli/text/report.ts';
 import { ask, clerksReport, script } from '../../support/systems/clerks.ts';
