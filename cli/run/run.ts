@@ -16,7 +16,7 @@ export async function run(files: readonly string[], options: RunOptions, shell: 
   }
   const source = await loadSource(files[0], options, shell);
   if (wantsDashboard(options, shell)) return (await import('./dashboard.ts')).runInDashboard(source, options, shell);
-  if (options.cast === undefined) return headless(source, options, shell);
+  if (options.cast === undefined) return (await headless(source, options, shell)).code;
   const others = headlessOptions(options).join(', ');
   throw new InputError(`--cast records the dashboard, so it cannot be used with ${others}`);
 }

@@ -16,7 +16,7 @@ import { listCaveats } from '../text/caveats.ts';
 import { describeResult } from '../text/ending.ts';
 import { noEffectText } from '../text/faults.ts';
 import { hangingIndent, type Layout, layoutFor, wrapText } from '../text/layout.ts';
-import { reportToJson } from './headless.ts';
+import { reportToJson } from './print.ts';
 
 interface Comparison extends LoadedExperiment {
   readonly runs: Runs;
