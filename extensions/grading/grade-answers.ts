@@ -1,7 +1,8 @@
 /** Grades a student's answers. The lesson must be the teacher's, not the copy in the submission. */
 
 import { exercisePanel } from '../../player/lesson/exercise.ts';
-import { findRightAnswer, type Lesson, questionAt } from '../../player/lesson/lesson.ts';
+import { findRightAnswer, type Lesson, type LessonPart, partNumber, questionAt } from '../../player/lesson/lesson.ts';
+import { sumOf } from '../../sim/base/collections.ts';
 import type { Exercise } from '../../sim/recording/lesson/course.ts';
 import type { SettingValues, StudentProgress } from '../../sim/recording/lesson/progress.ts';
 import {
@@ -43,6 +44,20 @@ export function gradeAnswers(lesson: Lesson, work: StudentProgress): readonly Gr
     const instance = typed && { values: typed.values, right: right ?? '' };
     return { stop, grade, chosen, question: bookmark.ask, choices, ...(instance && { instance }) };
   });
+}
+
+export type WorkedPart = Pick<LessonPart, 'lesson' | 'work'>;
+
+/** What a student has done in all parts of a lesson. The answers are in the order of the parts. */
+export function summarizeWork(parts: readonly WorkedPart[]) {
+  const inOrder = parts.toSorted((a, b) => partNumber(a.lesson.details) - partNumber(b.lesson.details));
+  const answers = inOrder.flatMap(({ lesson, work }) => gradeAnswers(lesson, work));
+  return {
+    answers,
+    answered: answers.filter(({ grade }) => grade !== 'none').length,
+    /** Null if no part has an exercise. */
+    tries: parts.some(({ lesson }) => lesson.exercise !== null) ? sumOf(parts, ({ work }) => work.tries.length) : null,
+  };
 }
 
 /** The answers up to the first one that no UI would have accepted. */

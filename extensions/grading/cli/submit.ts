@@ -6,6 +6,7 @@
 import type { ReplayOptions } from '../../../cli/commands/running.ts';
 import { Outputs } from '../../../cli/files/outputs.ts';
 import { writeOutput } from '../../../cli/files/write.ts';
+import { loadWholeLesson } from '../../../cli/lesson/parts.ts';
 import { loadProgress } from '../../../cli/lesson/progress.ts';
 import { warnOfUnusedParts } from '../../../cli/replay/unused-parts.ts';
 import { EXIT, type ExitCode } from '../../../cli/shell/exit-code.ts';
@@ -13,17 +14,16 @@ import type { Shell } from '../../../cli/shell/shell.ts';
 import { InputError, invalidOption } from '../../../loader/process/errors.ts';
 import { loadRecording } from '../../../loader/read-recording.ts';
 import type { LoadedRecording } from '../../../loader/recording.ts';
-import { createLesson } from '../../../player/lesson/lesson.ts';
 import { escapeLine } from '../../../sim/base/escape.ts';
 import { counted } from '../../../sim/base/format.ts';
 import { hasTasks, openingProgress, withSubmission } from '../../../sim/recording/lesson/submission.ts';
 import { injectionsOf, MAX_NAME_LENGTH, MAX_NOTES_LENGTH, type Recording } from '../../../sim/recording/recording.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
-import { gradeAnswers, scoreAnswers } from '../grade-answers.ts';
+import { scoreAnswers, summarizeWork } from '../grade-answers.ts';
 import { scenarioContent } from '../scenario-content.ts';
 
 export async function submit(recorded: LoadedRecording, options: ReplayOptions, shell: Shell): Promise<ExitCode> {
-  const { file, recording, scenario, plan } = recorded;
+  const { file, recording, scenario } = recorded;
   const { submit: path = '', notes = '', challenge } = options;
   const name = options.name?.trim() ?? '';
   if (name === '' || name.length > MAX_NAME_LENGTH)
@@ -34,20 +34,19 @@ export async function submit(recorded: LoadedRecording, options: ReplayOptions, 
   if (challenge !== undefined && !titles.includes(challenge))
     throw invalidOption('--challenge', challenge, escapeLine(titles.join(', ')) || 'none: this run has no challenges');
   const changed = options.branch === undefined ? null : loadBranch(options.branch, recording, shell);
+  const lesson = await loadWholeLesson(recorded, shell);
   const outputs = new Outputs(options, shell);
   const place = await outputs.reserve('--submit', path, 'submission');
-  const lesson = createLesson(recording, scenario.title, plan.system);
   const progress = openingProgress(recording, loadProgress(lesson, shell.env));
-  const submission = withSubmission(recording, changed, { name, notes, challenge }, progress);
+  const submission = withSubmission(recording, changed, { name, notes, challenge }, progress, lesson.otherParts);
   if (place !== null) writeOutput(place, recordingText(submission));
   warnOfUnusedParts(options.branch ?? file, changed ?? recording, 'a submission', shell);
-  const answers = gradeAnswers(lesson, progress);
-  const answered = answers.filter(({ grade }) => grade !== 'none').length;
+  const { answers, answered, tries } = summarizeWork([{ lesson, work: progress }, ...lesson.otherParts]);
   const parts = [
     `the submission of ${name}`,
     ...(answers.length === 0 ? [] : [`${answered} of ${counted(answers.length, 'question')} answered`]),
     ...(answered === 0 ? [] : [`${scoreAnswers(answers).first} right at the first try`]),
-    ...(lesson.exercise === null ? [] : [counted(progress.tries.length, 'attempt')]),
+    ...(tries === null ? [] : [counted(tries, 'attempt')]),
   ];
   shell.out.write(`${escapeLine(`${path}: ${parts.join(', ')}`)}\n`);
   return EXIT.ok;

@@ -1,7 +1,7 @@
 /** The lessons and scenarios of the project, as runs for the browser. */
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { describeError, InputError } from '../../../loader/process/errors.ts';
 import { createLesson, type Lesson } from '../../../player/lesson/lesson.ts';
 import type { RunData } from '../../../player/run-data.ts';
@@ -9,7 +9,7 @@ import { headline } from '../../../sim/base/format.ts';
 import { listHostedCode } from '../../../sim/contract/hosting.ts';
 import type { System } from '../../../sim/index.ts';
 import { isLecture } from '../../../sim/recording/lecture.ts';
-import { arrangeCourse } from '../../../sim/recording/lesson/course.ts';
+import { arrangeCourse, listLessonParts } from '../../../sim/recording/lesson/course.ts';
 import { RecordingError, readRecording } from '../../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../../sim/scenario/load.ts';
 import type { Contents, LessonEntry } from '../browser/site/contents.ts';
@@ -34,7 +34,7 @@ export const NO_SINGLE_RUN = /^(hunt|check|studies)\//;
 
 /** @param leaveOut is told why a file has no page: it cannot be read. */
 export function listRuns(folder: string, systems: Systems, leaveOut: (reason: string) => void): readonly SiteRun[] {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+  const runs = readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((name) => name.replaceAll('\\', '/'))
     .filter((name) => /\.(yaml|recording)$/.test(name) && !NO_SINGLE_RUN.test(name))
     .sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1))
@@ -47,6 +47,19 @@ export function listRuns(folder: string, systems: Systems, leaveOut: (reason: st
         return [];
       }
     });
+  return runs.map((run) => withLessonParts(run, runs));
+}
+
+/** The page of a part has the whole lesson, which a student resets and submits as one. */
+export function withLessonParts(own: SiteRun, all: readonly SiteRun[]): SiteRun {
+  const toPart = ({ name, lesson, run }: SiteRun) => ({
+    name: basename(name),
+    details: lesson?.details ?? {},
+    recording: run.recording ?? '',
+  });
+  const neighbours = all.filter(({ name }) => dirname(name) === dirname(own.name));
+  const parts = listLessonParts(toPart(own), neighbours.map(toPart)).map(({ details: _, ...part }) => part);
+  return parts.length === 1 ? own : { ...own, run: { ...own.run, parts } };
 }
 
 /** Play, the demonstrations and the originals come first, and runs that check a paper last. */

@@ -15,7 +15,7 @@ import { looksLikeDraft, RecordingError, readRecording } from '../../../sim/reco
 import { formatRecordingProblem, locatePath } from '../../../sim/recording/source-location.ts';
 import { recordingText } from '../../../sim/recording/write.ts';
 import { findStudyQuestion } from '../../../sim/scenario/detect-study.ts';
-import { loadSiteRun, type SiteRun } from './contents.ts';
+import { loadSiteRun, type SiteRun, withLessonParts } from './contents.ts';
 import { NOT_PUBLIC, type OwnFolder } from './own-folder.ts';
 
 export interface SiteContext extends FileContext {
@@ -40,7 +40,8 @@ export function ownRuns(context: SiteContext, systems: Systems): ReadonlyMap<str
       context.errors.push(error.message);
     }
   }
-  return runs;
+  const all = [...runs.values()];
+  return new Map(runs.entries().map(([name, run]) => [name, withLessonParts(run, all)]));
 }
 
 /** Null for a study: it has no single run. */

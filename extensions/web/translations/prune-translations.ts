@@ -6,13 +6,14 @@
 interface EmbeddedRun {
   readonly scenario: { readonly text: string };
   readonly recording: string | null;
+  readonly parts?: readonly { readonly recording: string }[] | undefined;
 }
 
 const TRANSLATION_SCRIPT = /(<script type="application\/json" id="language-[\w-]+">)(.*?)(?=<\/script>)/g;
 
 /** @param html an HTML file, or the part of it with the translations. */
-export function pruneTranslations(html: string, { scenario, recording }: EmbeddedRun): string {
-  const source = normalize(`${scenario.text} ${recording ?? ''}`);
+export function pruneTranslations(html: string, { scenario, recording, parts = [] }: EmbeddedRun): string {
+  const source = normalize([scenario.text, recording, ...parts.map((part) => part.recording)].join(' '));
   // The key of a choice has two texts: `question → choice`.
   const isUsed = (key: string) => key.split(' → ').every((text) => source.includes(normalize(text)));
   const used = (section: object) => Object.fromEntries(Object.entries(section).filter(([key]) => isUsed(key)));

@@ -75,3 +75,26 @@ export function arrangeCourse<T extends { readonly details: LessonDetails }>(
     extras: lessons.filter(({ details }) => details.number === undefined),
   };
 }
+
+/**
+ * All parts of the lesson that `own` belongs to, in order: `next` joins them, and they have the same
+ * number. A lesson in one file is its only part.
+ */
+export function listLessonParts<T extends { readonly name: string; readonly details: LessonDetails }>(
+  own: T,
+  neighbours: readonly T[],
+): readonly T[] {
+  const leadsTo = ({ details }: T, later: T) =>
+    details.next?.name === later.name &&
+    details.number === later.details.number &&
+    (details.part ?? Infinity) < (later.details.part ?? 0);
+  const before = (part: T): readonly T[] => {
+    const found = neighbours.find((each) => leadsTo(each, part));
+    return found === undefined ? [] : [...before(found), found];
+  };
+  const after = (part: T): readonly T[] => {
+    const found = neighbours.find((each) => leadsTo(part, each));
+    return found === undefined ? [] : [found, ...after(found)];
+  };
+  return [...before(own), own, ...after(own)];
+}

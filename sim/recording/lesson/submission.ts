@@ -10,6 +10,7 @@ import {
   type RecordedEntry,
   type Recording,
   type SubmissionDetails,
+  type SubmittedPart,
 } from '../recording.ts';
 import { NO_PROGRESS, type StudentProgress, zProgress } from './progress.ts';
 import { isGraded } from './question.ts';
@@ -20,6 +21,7 @@ export const zSubmission = z.strictObject({
   notes: z.string().max(MAX_NOTES_LENGTH).default(''),
   challenge: z.string().optional(),
   work: zProgress.optional(),
+  parts: z.array(z.strictObject({ work: zProgress, recording: z.string() })).optional(),
 });
 
 /**
@@ -27,7 +29,8 @@ export const zSubmission = z.strictObject({
  * student's.
  */
 export function hasTasks(recording: Recording): boolean {
-  return recording.lesson?.exercise !== undefined || bookmarksOf(recording).some(isGraded);
+  const { lesson, sheet } = recording;
+  return lesson?.exercise !== undefined || sheet?.parts !== undefined || bookmarksOf(recording).some(isGraded);
 }
 
 /** @param changed a recording of the student's own branch of the opened recording. */
@@ -36,16 +39,19 @@ export function withSubmission(
   changed: Recording | null,
   details: SubmissionDetails,
   progress: StudentProgress,
+  otherParts: readonly SubmittedPart[] = [],
 ): Recording {
+  const parts = otherParts.map(({ work, recording }) => ({ work, recording }));
   // Grading knows one run.
-  if (!hasTasks(opened)) return { ...(changed ?? opened), lecture: undefined, sheet: details };
+  if (!hasTasks(opened) && parts.length === 0) return { ...(changed ?? opened), lecture: undefined, sheet: details };
   const stops = bookmarksOf(opened).map(({ title }) => title);
   const isStop = (entry: RecordedEntry) => entry.kind === 'bookmark' && stops.includes(entry.title);
   const branch =
     changed === null
       ? opened.sheet?.branch
       : { ended: changed.ended, moments: changed.moments.filter((entry) => !isStop(entry)), trail: changed.trail };
-  return { ...opened, lecture: undefined, sheet: { ...details, work: progress, ...(branch && { branch }) } };
+  const sheet = { ...details, work: progress, ...(parts.length > 0 && { parts }), ...(branch && { branch }) };
+  return { ...opened, lecture: undefined, sheet };
 }
 
 /** The progress that a lesson opens with: a submission shows the student's, not the user's own. */

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { PassThrough, Writable } from 'node:stream';
 import { describe, expect, test, vi } from 'vitest';
 import { openLineReader, playLesson } from '../../../cli/lesson/line-mode.ts';
+import { loadProgress } from '../../../cli/lesson/progress.ts';
 import { runProgram } from '../../../cli/program.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { paletteFor } from '../../../cli/shell/terminal.ts';
@@ -80,6 +81,13 @@ describe('a reader', () => {
     const env = newHome();
     await taught('lessons/second.recording', ['c'], env);
     expect(stopsIn(await taught('lessons/second.recording', [], env))?.[0]).toBe('The exercise');
+  });
+
+  test('who starts a later part again begins at the first, without the answers of any part', async () => {
+    const env = newHome();
+    const text = await taught('lessons/first.recording', ['c', '', 'c', '0', 'q'], env);
+    expect(stopsIn(text)).toEqual(['Step 1', 'Step 1', 'Step 1', '[exit 0]']);
+    for (const part of [first, second]) expect(loadProgress(createLesson(part, ''), env)).toEqual(NO_PROGRESS);
   });
 
   test('is told the next lesson, unless it opens', async () => {

@@ -1,5 +1,5 @@
 /** A lesson fills the left side: a note and a question, and at the end an exercise. Its rules are in the session. */
-import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useUnloadWarning } from '../components/unload.ts';
 import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';
@@ -10,9 +10,9 @@ import type { LessonView } from '../worker/lesson-view.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { CodeDiff } from './code.tsx';
 import { Exercise } from './exercise.tsx';
-import { NextLessonLink, nextLessonUrl } from './next.tsx';
+import { NextLessonLink } from './next.tsx';
 import { NoteParagraph } from './note.tsx';
-import { followWork, saveWork } from './progress.ts';
+import { clearWork, followWork, saveWork } from './progress.ts';
 import { Question, scoreText } from './question.tsx';
 import { Results } from './results.tsx';
 import { Steps } from './steps.tsx';
@@ -26,13 +26,18 @@ interface LessonProps {
 interface TeachingProps extends LessonProps {
   /** False for a student's submission, which must not overwrite the stored progress. */
   readonly isOwn: boolean;
+  /** Opens another lesson, or another part of this one, by its name. */
+  readonly onLeave: (name: string) => void;
   /** What takes the place of the picture, if anything. */
   readonly figure: ReactNode;
 }
 
-export function Lesson({ page, lesson, act, isOwn, figure }: TeachingProps) {
+export function Lesson({ page, lesson, act, isOwn, onLeave, figure }: TeachingProps) {
   const { stop, isOver, exercise, next } = lesson;
   useProgress(lesson, isOwn, act);
+  useOtherParts(lesson, isOwn, act);
+  // Effects run in order, so the progress is stored by then.
+  useGrowth(lesson.leaves, () => lesson.destination !== null && onLeave(lesson.destination));
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only keeps a key from the page
     <div className="teaching" onKeyDown={leaveSpaceToButtons}>
@@ -90,8 +95,8 @@ function Caption({ page: { nowUs, scene } }: Pick<LessonProps, 'page'>) {
   );
 }
 
-/** Stores the student's progress, and navigates to the next lesson on request. */
-function useProgress({ id, work, leaves, next }: LessonView, isOwn: boolean, act: Act): void {
+/** Stores the student's progress. */
+function useProgress({ id, work }: LessonView, isOwn: boolean, act: Act): void {
   // Each frame has a new object, so its JSON is compared instead.
   const text = JSON.stringify(work);
   const [isRefused, setRefused] = useState(false);
@@ -99,13 +104,33 @@ function useProgress({ id, work, leaves, next }: LessonView, isOwn: boolean, act
   useUnloadWarning(isRefused && Object.keys(work.answers).length + work.tries.length > 0);
   const adopt = useEffectEvent((work: LessonView['work']) => act({ kind: 'lesson', step: { kind: 'adopt', work } }));
   useEffect(() => (isOwn ? followWork(id, adopt) : undefined), [id, isOwn]);
-  const leave = useEffectEvent(() => {
-    const url = nextLessonUrl(next);
-    if (url !== null) location.assign(url);
-  });
+}
+
+/** Follows the other parts of the lesson in other tabs, and clears them when the student starts again. */
+function useOtherParts({ otherIds, restarts }: LessonView, isOwn: boolean, act: Act): void {
+  const text = JSON.stringify(isOwn ? otherIds : []);
+  const adopt = useEffectEvent((id: string, work: LessonView['work']) =>
+    act({ kind: 'lesson', step: { kind: 'adopt', work, id } }),
+  );
   useEffect(() => {
-    if (leaves > 0) leave();
-  }, [leaves]);
+    const stops = (JSON.parse(text) as string[]).map((id) => followWork(id, (work) => adopt(id, work)));
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }, [text]);
+  useGrowth(restarts, () => {
+    if (isOwn) for (const id of otherIds) clearWork(id);
+  });
+}
+
+/** Reacts each time that a counter of the session grows. */
+function useGrowth(count: number, react: () => void): void {
+  const last = useRef(count);
+  const onGrowth = useEffectEvent(react);
+  useEffect(() => {
+    if (count > last.current) onGrowth();
+    last.current = count;
+  }, [count]);
 }
 
 /** Elsewhere on the page, the space bar plays the run. */

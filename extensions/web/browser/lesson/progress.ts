@@ -22,10 +22,19 @@ const saved = new Map<string, StudentProgress>();
 
 /** @returns false if the browser refused it. */
 export function saveWork(id: string, work: StudentProgress): boolean {
+  const stored = loadWork()[id];
+  return store(id, work, isProgress(stored) ? mergeProgress(stored, saved.get(id) ?? work, work) : work);
+}
+
+/** Without an entry, the progress in an earlier form of the lesson would count again. So an empty one is stored. */
+export function clearWork(id: string): void {
+  const empty = { answers: {}, tries: [], isDone: false };
+  store(id, empty, empty);
+}
+
+function store(id: string, work: StudentProgress, merged: StudentProgress): boolean {
   try {
-    const kept = loadWork();
-    const merged = isProgress(kept[id]) ? mergeProgress(kept[id], saved.get(id) ?? work, work) : work;
-    localStorage.setItem(KEY, serializeProgress(kept, id, merged));
+    localStorage.setItem(KEY, serializeProgress(loadWork(), id, merged));
     saved.set(id, work);
     return true;
   } catch {
@@ -36,12 +45,16 @@ export function saveWork(id: string, work: StudentProgress): boolean {
 
 /** Passes on the progress that another tab stores for a lesson. @returns a function that stops it. */
 export function followWork(id: string, listener: (work: StudentProgress) => void): () => void {
-  const onStorage = ({ key }: StorageEvent) => {
+  const passOn = () => {
     const work = loadWork()[id];
-    if (key === KEY && isProgress(work)) listener(work);
+    if (isProgress(work)) listener(work);
   };
-  addEventListener('storage', onStorage);
-  return () => removeEventListener('storage', onStorage);
+  const listening = new AbortController();
+  const { signal } = listening;
+  addEventListener('storage', ({ key }) => key === KEY && passOn(), { signal });
+  // A page that the browser's Back button restores has missed the events since.
+  addEventListener('pageshow', ({ persisted }) => persisted && passOn(), { signal });
+  return () => listening.abort();
 }
 
 const isProgress = (work?: Partial<StudentProgress>): work is StudentProgress =>

@@ -10,7 +10,7 @@ import type { LessonView } from '../worker/lesson-view.ts';
 import { nextLessonUrl } from './next.tsx';
 
 export function Steps({ lesson, act }: { readonly lesson: LessonView; readonly act: Act }) {
-  const { stop, stops, hasExercise, isOver, question, work } = lesson;
+  const { stop, stops, hasExercise, isOver, question, answered, tries } = lesson;
   const go = (step: LessonAction) => () => act({ kind: 'lesson', step });
   const here = isOver && hasExercise ? stops : stop;
   const main = useRef<HTMLButtonElement>(null);
@@ -38,9 +38,7 @@ export function Steps({ lesson, act }: { readonly lesson: LessonView; readonly a
         ))}
       </span>
       <small>{here === stops ? t('Exercise') : positionText(lesson)}</small>
-      {Object.keys(work.answers).length + work.tries.length > 0 && (isOver || stop === 0) && (
-        <StartAgainButton onConfirm={go({ kind: 'again' })} />
-      )}
+      {answered + (tries ?? 0) > 0 && (isOver || stop === 0) && <StartAgainButton onConfirm={go({ kind: 'again' })} />}
       <button
         ref={main}
         type="button"
@@ -84,7 +82,7 @@ function positionText({ part, stop, stops }: LessonView): string {
 function canContinue({ nextAction, isOnTheWay, isOver, exercise, next }: LessonView): boolean {
   if (isOnTheWay) return true;
   if (nextAction === 'an attempt') return exercise?.trying === null && exercise.exceeds === null;
-  if (isOver) return nextLessonUrl(next) !== null;
+  if (isOver) return nextAction === 'next part' || nextLessonUrl(next) !== null;
   return nextAction !== 'a guess';
 }
 

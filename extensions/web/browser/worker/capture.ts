@@ -1,4 +1,5 @@
 /** The run on the screen at this moment. Links, HTML files and submissions all store this value. */
+import { readOtherParts } from '../../../../player/lesson/lesson.ts';
 import { TRUNK } from '../../../../player/playback/timeline.ts';
 import { bookmarksOn } from '../../../../player/recording/cues.ts';
 import type { RunData } from '../../../../player/run-data.ts';
@@ -48,8 +49,10 @@ export function captureRun({ sheet }: CaptureRequest, state: WorkerState): Parti
   if (sheet !== undefined) {
     const branch = isChanged ? recordings.recordingSoFar() : null;
     const progress = lesson?.state.work ?? NO_PROGRESS;
-    const submission = withSubmission(opened ?? branch ?? recordings.recordingSoFar(), branch, sheet, progress);
-    return { ...moment, recording: recordingText(submission) };
+    const parts = lesson === null ? [] : readOtherParts(lesson.lesson, lesson.state);
+    const submission = withSubmission(opened ?? branch ?? recordings.recordingSoFar(), branch, sheet, progress, parts);
+    // The submission has the other parts in it.
+    return { ...moment, recording: recordingText(submission), parts: undefined };
   }
   // Only a lecture has the other branches: one that is open, or a run with bookmarks.
   const isLecture = recordings.lecture !== null || view.bookmarks.length > 0;

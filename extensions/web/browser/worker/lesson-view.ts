@@ -1,9 +1,16 @@
 /** The serializable state of a lesson, which the worker sends to the UI. */
 
-import { actionForLetter, currentExercise, lessonPanel, nextActionFor } from '../../../../player/lesson/lesson.ts';
+import {
+  actionForLetter,
+  currentExercise,
+  findDestination,
+  lessonPanel,
+  nextActionFor,
+  readOtherParts,
+} from '../../../../player/lesson/lesson.ts';
 import { explainsNext, type LessonProgress, stopBeingAnswered } from '../../../../player/lesson/progress.ts';
 import { LETTERS } from '../../../../sim/recording/recording.ts';
-import { gradeAnswers, scoreAnswers } from '../../../grading/grade-answers.ts';
+import { scoreAnswers, summarizeWork } from '../../../grading/grade-answers.ts';
 
 export function toLessonView(progress: LessonProgress) {
   const { lesson, state, from, goal, trying } = progress;
@@ -13,8 +20,11 @@ export function toLessonView(progress: LessonProgress) {
   const stop = answered ?? state.stop;
   const { title, paragraphs, code, question } = lessonPanel(lesson, { ...state, stop });
   const panel = currentExercise(lesson, state);
+  const others = readOtherParts(lesson, state);
+  const { answers, answered: answeredInAll, tries } = summarizeWork([{ lesson, work: state.work }, ...others]);
   return {
     id,
+    otherIds: others.map((part) => part.lesson.id),
     stop,
     stops: stops.length,
     part: details.part ?? null,
@@ -36,9 +46,14 @@ export function toLessonView(progress: LessonProgress) {
     nextAction: nextActionFor(lesson, state),
     exercise: panel && exercise && { ...panel, scenario: exercise.scenario, set: exercise.set ?? [], goal, trying },
     next: details.next ?? null,
+    destination: findDestination(lesson, state),
     leaves: state.leaves,
+    restarts: state.restarts ?? 0,
     work: state.work,
-    score: scoreAnswers(gradeAnswers(lesson, state.work)),
+    /** These three count all parts. */
+    answered: answeredInAll,
+    tries,
+    score: scoreAnswers(answers),
   };
 }
 

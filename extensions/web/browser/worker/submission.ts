@@ -3,27 +3,26 @@ import type { ReplayedFile } from '../../../../player/recording/recording-sessio
 import { NO_PROGRESS } from '../../../../sim/recording/lesson/progress.ts';
 import { studentEntries, submittedBranch } from '../../../../sim/recording/lesson/submission.ts';
 import { recordingText } from '../../../../sim/recording/write.ts';
-import { gradeAnswers, scoreAnswers } from '../../../grading/grade-answers.ts';
+import { scoreAnswers, summarizeWork } from '../../../grading/grade-answers.ts';
 
 /** Null for a recording that is not a submission. */
 export function toSubmissionView({ recording, lesson }: ReplayedFile) {
   if (recording.sheet === undefined) return null;
   const { name, notes, challenge = null, work = NO_PROGRESS } = recording.sheet;
   const branch = submittedBranch(recording);
-  const answers = lesson === null ? [] : gradeAnswers(lesson, work);
+  const { answers, tries } = summarizeWork(lesson === null ? [] : [{ lesson, work }, ...lesson.otherParts]);
   return {
     name,
     notes,
     challenge,
     score: scoreAnswers(answers),
-    answers: answers.map(({ stop, grade, chosen, question, instance }) => ({
-      stop,
+    answers: answers.map(({ grade, chosen, question, instance }) => ({
       grade,
       chosen,
       ask: question,
       values: instance?.values,
     })),
-    tries: work.tries.length,
+    tries: tries ?? 0,
     changes: studentEntries(recording).flatMap((entry) =>
       entry.kind === 'injection' ? { label: entry.label, us: entry.us } : [],
     ),

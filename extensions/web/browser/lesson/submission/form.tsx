@@ -120,9 +120,9 @@ function Contents({ page: { lesson, branches }, hasControls, challenge }: Conten
   const isChanged = branches.some(({ name, isCurrent }) => isCurrent && name.startsWith('branch'));
   return (
     <ul className="hint">
-      {lesson !== null && <li>{t('Questions answered: {n}', { n: Object.keys(lesson.work.answers).length })}</li>}
+      {lesson !== null && <li>{t('Questions answered: {n}', { n: lesson.answered })}</li>}
       {lesson !== null && lesson.score.all > 0 && <li>{scoreText(lesson.score)}</li>}
-      {lesson?.hasExercise && <li>{t('Attempts at the exercise: {n}', { n: lesson.work.tries.length })}</li>}
+      {lesson?.tries != null && <li>{t('Attempts at the exercise: {n}', { n: lesson.tries })}</li>}
       {challenge !== undefined && <li>{t('Challenge: {title}', { title: t(challenge) })}</li>}
       {hasControls && <li>{t('The values of the controls')}</li>}
       <li>{isChanged ? t('The run on the screen, with your changes') : t('The run on the screen')}</li>

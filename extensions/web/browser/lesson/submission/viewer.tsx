@@ -42,8 +42,9 @@ export function SubmissionViewer({ submission, session, onAgain, onClose }: Subm
         {notes !== '' && <blockquote>{notes}</blockquote>}
         {answers.length > 0 && (
           <ol>
-            {answers.map(({ stop, ask, grade, chosen, values }) => (
-              <li key={stop}>
+            {answers.map(({ ask, grade, chosen, values }, index) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: the list never changes
+              <li key={index}>
                 <span>
                   {t(ask, values)}
                   <small>{values ? chosen.join('; ') : chosen.map((text) => tChoice(ask, text)).join(' → ')}</small>

@@ -15,19 +15,19 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
   const shown = (changes: object, isOwn = false) => ({ page, lesson: { ...page.lesson, ...changes }, act, isOwn });
 
   it('the main button of a lesson says what comes next, and waits for a guess', async () => {
-    const work = { answers: { a: ['b'] }, tries: [] };
+    const answered = 1;
     const exercise = (changes = {}) => ({ ...ended, exercise: { ...ended?.exercise, ...changes } });
     const cases: Record<string, object> = {
       'a guess': {},
       'a guess before why': { explains: true },
       why: { explains: true, nextAction: 'next step' },
-      'on the way': { isOnTheWay: true, stop: 1, work },
-      'after a question': { nextAction: 'next step', work },
+      'on the way': { isOnTheWay: true, stop: 1, answered },
+      'after a question': { nextAction: 'next step', answered },
       'after a note': { nextAction: 'next step', question: null, part: 2 },
       'a part': { nextAction: 'the exercise', part: 2, stops: 1 },
       'one stop': { nextAction: 'the end', stops: 1, hasExercise: false },
       'an attempt': exercise(),
-      'a try that runs': { ...exercise({ trying: 1 }), work: { answers: {}, tries: [{}] } },
+      'a try that runs': { ...exercise({ trying: 1 }), tries: 1 },
       'too many changes': exercise({ exceeds: 1 }),
       'next part': { isOver: true, nextAction: 'next part', hasExercise: false },
       'next lesson': { isOver: true, nextAction: 'next lesson' },
@@ -151,7 +151,8 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     for (const key of ['Space', 'x']) await harness.page.locator('.main').press(key);
     expect(await harness.calls()).toEqual(['x']);
     expect(harness.page.url()).toBe('https://course.example/lessons/one.html?lang=en');
-    await harness.show(LESSON, shown({ next: { name: 'two', title: 'Two' }, leaves: 1 }), true);
+    const onLeave = "=(name) => web['lesson/next'].openLesson(name, { getSnapshot: () => ({ run: {} }) })";
+    await harness.show(LESSON, { ...shown({ destination: 'two', leaves: 1 }), onLeave }, true);
     await harness.page.waitForURL('https://course.example/lessons/two.html?lang=en');
   });
 });
