@@ -171,6 +171,7 @@ export class RemoteSession {
     let opened: OpenedRun;
     const onUpdate = (update: SessionUpdate) => {
       if ('frame' in update) {
+        worker.askForNextFrame();
         if (worker !== this.worker) this.switchTo(worker, run, opened, actions.length > 0);
         this.showFrame(update.frame, update.hasChanges);
         return;

@@ -17,6 +17,9 @@ interface PendingCall {
   reject(error: Error): void;
 }
 
+/** A hidden tab draws nothing, but must still learn what has happened, such as the result of an exercise. */
+const HIDDEN_FRAME_MS = 250;
+
 export class WorkerClient {
   private readonly worker: Worker;
   private readonly pending = new Map<number, PendingCall>();
@@ -42,6 +45,17 @@ export class WorkerClient {
       this.worker.postMessage({ id, request } satisfies CallMessage);
       this.pending.set(id, { onUpdate, resolve, reject });
     });
+
+  /** Call this for each frame that arrives. The worker sends the next one when the browser has drawn this one. */
+  askForNextFrame(): void {
+    const ask = () => {
+      cancelAnimationFrame(animation);
+      clearTimeout(timer);
+      this.worker.postMessage({ id: this.nextId++, request: { kind: 'nextFrame' } } satisfies CallMessage);
+    };
+    const animation = requestAnimationFrame(ask);
+    const timer = setTimeout(ask, HIDDEN_FRAME_MS);
+  }
 
   /** @param reason the message with which pending and later calls reject. */
   terminate(reason = 'The worker was terminated.'): void {

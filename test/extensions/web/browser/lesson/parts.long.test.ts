@@ -26,7 +26,7 @@ writeFiles(folder, {
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click();
 
 async function answer(page: Page, heading: string, choice: string): Promise<void> {
-  await page.getByRole('heading', { name: heading }).waitFor();
+  await page.getByRole('heading', { name: heading, exact: true }).waitFor();
   await page.locator('[aria-busy=false] .guesses button', { hasText: choice }).click();
   await page.locator('.steps .main[aria-disabled=false]').waitFor();
 }
