@@ -6,6 +6,7 @@ import { t } from '../language/t.ts';
 import { Field } from '../lesson/author/field.tsx';
 import type { Act } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
+import { Confirm } from './confirm.tsx';
 import { Dialog } from './dialog.tsx';
 import { useUnloadWarning } from './unload.ts';
 
@@ -26,6 +27,7 @@ export function BookmarkDialog({ page, act, onClose }: Props) {
   const isChanged = title + note + ask !== '' && JSON.stringify(texts) !== JSON.stringify(toTexts(edited));
   const isEditedDeleted = edited !== undefined && deleted.includes(edited.index);
   useUnloadWarning(isChanged);
+  const [asks, setAsks] = useState(false);
   const open = (bookmark: EditableBookmark | undefined) => {
     setEdited(bookmark);
     setTexts(toTexts(bookmark));
@@ -44,56 +46,74 @@ export function BookmarkDialog({ page, act, onClose }: Props) {
   // As on the dashboard's clock, so that a teacher can copy the time into a draft.
   const truncatedUs = page.nowUs - (page.nowUs % 1000);
   return (
-    <Dialog
-      title={t('Bookmark at {time}', { time: formatClock(truncatedUs, 3) })}
-      close={t('Cancel')}
-      onClose={onClose}
-      focus="input"
-      choices={
-        <button type="submit" form={form} className="main">
-          {t('Done')}
-        </button>
-      }
-    >
-      <form id={form} className="bookmark-form" onSubmit={submit}>
-        {page.bookmarksHere.map(({ index, text }) => (
-          <p key={index}>
-            {deleted.includes(index) ? <del>{text}</del> : t('Already here: {title}', { title: text })}{' '}
-            {page.editableBookmarks
-              .filter((each) => each.index === index && index !== edited?.index && !deleted.includes(index))
-              .map((each) => (
-                <button key={each.index} type="button" className="link" disabled={isChanged} onClick={() => open(each)}>
-                  {t('Edit')}
-                </button>
-              ))}{' '}
-            <button type="button" className="link" onClick={() => toggle(index)}>
-              {deleted.includes(index) ? t('Undo') : t('Delete')}
-            </button>
-          </p>
-        ))}
-        {edited && (
-          <p>
-            <button
-              type="button"
-              className="link"
-              disabled={isChanged && !isEditedDeleted}
-              onClick={() => open(undefined)}
-            >
-              {t('Add another bookmark')}
-            </button>
-          </p>
-        )}
-        <div className="fields" inert={isEditedDeleted}>
-          <Field label={t('Title')} value={texts.title} onChange={(title) => setTexts({ ...texts, title })} />
-          <Field label={t('Note')} value={texts.note} isLong onChange={(note) => setTexts({ ...texts, note })} />
-          <Field
-            label={t('Question')}
-            value={texts.ask}
-            isLong={edited?.ask?.includes('\n') === true}
-            onChange={(ask) => setTexts({ ...texts, ask })}
-          />
-        </div>
-      </form>
-    </Dialog>
+    <>
+      <Dialog
+        title={t('Bookmark at {time}', { time: formatClock(truncatedUs, 3) })}
+        close={t('Cancel')}
+        onClose={() => (isChanged ? setAsks(true) : onClose())}
+        focus="input"
+        choices={
+          <button type="submit" form={form} className="main">
+            {t('Done')}
+          </button>
+        }
+      >
+        <form id={form} className="bookmark-form" onSubmit={submit}>
+          {page.bookmarksHere.map(({ index, text }) => (
+            <p key={index}>
+              {deleted.includes(index) ? <del>{text}</del> : t('Already here: {title}', { title: text })}{' '}
+              {page.editableBookmarks
+                .filter((each) => each.index === index && index !== edited?.index && !deleted.includes(index))
+                .map((each) => (
+                  <button
+                    key={each.index}
+                    type="button"
+                    className="link"
+                    disabled={isChanged}
+                    onClick={() => open(each)}
+                  >
+                    {t('Edit')}
+                  </button>
+                ))}{' '}
+              <button type="button" className="link" onClick={() => toggle(index)}>
+                {deleted.includes(index) ? t('Undo') : t('Delete')}
+              </button>
+            </p>
+          ))}
+          {edited && (
+            <p>
+              <button
+                type="button"
+                className="link"
+                disabled={isChanged && !isEditedDeleted}
+                onClick={() => open(undefined)}
+              >
+                {t('Add another bookmark')}
+              </button>
+            </p>
+          )}
+          <div className="fields" inert={isEditedDeleted}>
+            <Field label={t('Title')} value={texts.title} onChange={(title) => setTexts({ ...texts, title })} />
+            <Field label={t('Note')} value={texts.note} isLong onChange={(note) => setTexts({ ...texts, note })} />
+            <Field
+              label={t('Question')}
+              value={texts.ask}
+              isLong={edited?.ask?.includes('\n') === true}
+              onChange={(ask) => setTexts({ ...texts, ask })}
+            />
+          </div>
+        </form>
+      </Dialog>
+      {asks && (
+        <Confirm
+          title={t('Discard your notes?')}
+          action={t('Discard')}
+          onConfirm={onClose}
+          onClose={() => setAsks(false)}
+        >
+          <p>{t('Your changes are not saved.')}</p>
+        </Confirm>
+      )}
+    </>
   );
 }

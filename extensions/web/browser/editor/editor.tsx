@@ -92,7 +92,7 @@ export function Editor({ initial, assistant }: EditorProps) {
   useDrop(open);
 
   const save = async (name: string) => {
-    // A text with a syntax error is saved as it is.
+    // The text is saved even if the worker has stopped.
     const text = await assistant.call({ kind: 'exportScenario', run }).catch(() => scenario.text);
     download(name, new Blob([text], { type: 'application/yaml' }));
     setSaved(run);

@@ -10,6 +10,7 @@ import { decodeRun, LinkTooLargeError } from '../link.ts';
 import { Assistant } from './assistant.ts';
 import { Editor } from './editor.tsx';
 import { starterRun } from './starter.ts';
+import { latestRun } from './url.ts';
 
 async function start(root: HTMLElement): Promise<void> {
   followTheme();
@@ -19,7 +20,7 @@ async function start(root: HTMLElement): Promise<void> {
     isTooLarge = error instanceof LinkTooLargeError;
     return null;
   };
-  const run = fragment === '' ? starterRun : await decodeRun(fragment).catch(refuse);
+  const run = latestRun() ?? (fragment === '' ? starterRun : await decodeRun(fragment).catch(refuse));
   const page = createRoot(root);
   const props = run === null ? null : { initial: keepScenarioOnly(run), assistant: new Assistant('engine.js') };
   await drawInLanguage(() => {

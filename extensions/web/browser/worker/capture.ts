@@ -3,11 +3,13 @@ import { readOtherParts } from '../../../../player/lesson/lesson.ts';
 import { TRUNK } from '../../../../player/playback/timeline.ts';
 import { bookmarksOn } from '../../../../player/recording/cues.ts';
 import type { RunData } from '../../../../player/run-data.ts';
+import type { Session } from '../../../../player/session.ts';
 import { readMoment } from '../../../../player/steps/step.ts';
 import { NO_PROGRESS } from '../../../../sim/recording/lesson/progress.ts';
 import { withSubmission } from '../../../../sim/recording/lesson/submission.ts';
 import type { SubmissionDetails } from '../../../../sim/recording/recording.ts';
 import { recordingText } from '../../../../sim/recording/write.ts';
+import { saveAllBranches } from './downloads.ts';
 import { requireSession, type WorkerState } from './state.ts';
 
 interface CaptureRequest {
@@ -21,10 +23,10 @@ export function captureFile({ sheet }: CaptureRequest, state: WorkerState): Part
   const { view, lesson } = session.getSnapshot();
   const hasBookmarks = view.timelines.some(({ bookmarks }) => bookmarks.length > 0);
   if (sheet === undefined && lesson === null && (recordings.lecture !== null || hasBookmarks)) {
-    const recording = recordingText(recordings.lectureSoFar());
-    state.savedWork?.update('all branches');
-    return { event: null, fingerprint: null, recording };
+    return { event: null, fingerprint: null, recording: saveAllBranches(state) };
   }
+  if (sheet === undefined && lesson === null && session.player.timelines.length > 1)
+    return { ...locate(session), recording: saveAllBranches(state) };
   const run = captureRun({ sheet }, state);
   if (sheet !== undefined) state.savedWork?.update('submission');
   // The file of a lesson has nothing of the student's.
@@ -32,20 +34,25 @@ export function captureFile({ sheet }: CaptureRequest, state: WorkerState): Part
   return run;
 }
 
+function locate({ player }: Session): Pick<RunData, 'event' | 'after' | 'fingerprint'> {
+  const { event, ...after } = readMoment(player);
+  return { event, after, fingerprint: player.simulation.fingerprint };
+}
+
 /** @returns what differs from the run that was opened. */
 export function captureRun({ sheet }: CaptureRequest, state: WorkerState): Partial<RunData> {
   const { session, recordings } = requireSession(state);
-  const { timeline, simulation } = session.player;
+  const { timeline } = session.player;
   const { view, lesson } = session.getSnapshot();
   const given = bookmarksOn(timeline, recordings.bookmarks);
   const isEdited = given.length !== view.bookmarks.length || given.some((each) => !view.bookmarks.includes(each));
-  const { event, ...after } = readMoment(session.player);
+  const { event, timeUs } = readMoment(session.player);
   const opened = recordings.files.replay?.recording;
   // A replay pauses at the end of its recording, also on its way to a later moment.
-  const isPastEnd = !lesson && opened && (event > opened.ended.event || after.timeUs > opened.ended.us);
+  const isPastEnd = !lesson && opened && (event > opened.ended.event || timeUs > opened.ended.us);
   const isChanged = isEdited || isPastEnd || timeline !== (recordings.timeline ?? TRUNK);
   // A lesson opens at one of its steps.
-  const moment = lesson ? { event: null, fingerprint: null } : { event, after, fingerprint: simulation.fingerprint };
+  const moment = lesson ? { event: null, fingerprint: null } : locate(session);
   if (sheet !== undefined) {
     const branch = isChanged ? recordings.recordingSoFar() : null;
     const progress = lesson?.state.work ?? NO_PROGRESS;

@@ -1,7 +1,6 @@
 /** The requests of the scenario editor. The worker has the loader and the schema. */
 
-import { TRUNK } from '../../../../../player/playback/timeline.ts';
-import { branchScenario } from '../../../../../player/recording/branch-scenario.ts';
+import { parseDocument } from 'yaml';
 import type { RunData } from '../../../../../player/run-data.ts';
 import { shortProblemText } from '../../../../../sim/scenario/errors/problem.ts';
 import { scenarioJsonSchema } from '../../../../../sim/scenario/language/json-schema.ts';
@@ -42,6 +41,8 @@ export interface TraitSwitch {
   readonly name: string;
   /** By the scenario's text, without the overrides of traits. */
   readonly isOn: boolean;
+  /** Whether the text names it. Otherwise it comes from the variant. */
+  readonly isWritten: boolean;
 }
 
 /** The traits of the scenario's system that are on or off. */
@@ -49,13 +50,10 @@ export function listTraits({ run }: { readonly run: RunData }, { systems }: Work
   const overrides = run.overrides.filter((edit) => !edit.startsWith('traits.'));
   const loaded = loadScenario(run.scenario.text, { file: run.scenario.file, systems, overrides });
   const traits = Object.entries((loaded.ok && loaded.plan.made?.traits) || {});
-  return traits.flatMap(([name, isOn]) => (typeof isOn === 'boolean' ? { name, isOn } : []));
-}
-
-/** The text with the seed and the overrides written into it. @throws Error if it is not valid YAML. */
-export function exportScenario({ run: { scenario, seed, overrides } }: { readonly run: RunData }): string {
-  if (seed === null && overrides.length === 0) return scenario.text;
-  return branchScenario(scenario.text, TRUNK, { overrides, seed: seed ?? undefined });
+  const document = parseDocument(run.scenario.text);
+  return traits.flatMap(([name, isOn]) =>
+    typeof isOn === 'boolean' ? { name, isOn, isWritten: document.hasIn(['traits', name]) } : [],
+  );
 }
 
 export function complete({ text, offset }: TextPosition, state: WorkerState): Completions | null {

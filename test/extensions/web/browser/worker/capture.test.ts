@@ -101,7 +101,7 @@ const ANA = { name: 'Ana', notes: '' };
 
 test.each([
   ['a crash', [crash], undefined, false],
-  ['a crash on another branch', [crash, trunk], undefined, true],
+  ['a crash on another branch', [crash, trunk], undefined, false],
   ['a bookmark on another branch', [crash, bookmark('Down'), trunk], undefined, false],
   ['a submitted crash with its bookmark', [crash, bookmark('Down')], ANA, false],
   ['a branch beside the submitted one', [crash, bookmark('Down'), trunk], ANA, true],
@@ -115,6 +115,18 @@ test.each([
   expect(isUnsaved(state)).toBe(staysUnsaved);
   expect(file.recording?.includes('crash greeter-1') === true).toBe(!staysUnsaved);
   expect(isUnsaved(open(file).state)).toBe(false);
+});
+
+test('a file has all branches, and opens at the moment on the screen', () => {
+  const run = runData({ file: 'a.yaml', text: GREETINGS }, {});
+  const other: SessionAction = { kind: 'whatIf', action: crashOf('greeter-2') };
+  const { state, screen } = open(run, [goTo(2), crash, goTo(3), trunk, goTo(1), other, goTo(4)]);
+  const reopened = open({ ...run, ...captureFile({}, state) });
+  const labels = reopened.state.session.player.timelines.flatMap(({ injections }) =>
+    injections.map(({ label }) => label),
+  );
+  expect(labels).toEqual(['crash greeter-1', 'crash greeter-2']);
+  expect(reopened.screen).toEqual(screen);
 });
 
 test('the file of a run with bookmarks is a lecture, and opens at its start', () => {
