@@ -37,17 +37,19 @@ export function useRunInUrl(run: RunData, isUnsaved: boolean): void {
     const { hash } = location;
     const keep = () =>
       writeStorage(LATEST, JSON.stringify({ hash, run, isUnsaved } satisfies LatestRun), 'sessionStorage');
-    addEventListener('pagehide', keep);
+    // Also after the timer: a reload that has begun by then asks for the old URL.
+    const listening = new AbortController();
+    addEventListener('pagehide', keep, { signal: listening.signal });
+    addEventListener('hashchange', () => listening.abort(), { signal: listening.signal });
     const timer = setTimeout(async () => {
       const fragment = await encodeRun(run);
-      removeEventListener('pagehide', keep);
       // A URL that the user has entered in the meantime must stay, because the editor is about to load it.
       if (!isStale && location.hash === hash) history.replaceState({ isUnsaved }, '', `#${fragment}`);
     }, DELAY_MS);
     return () => {
       isStale = true;
       clearTimeout(timer);
-      removeEventListener('pagehide', keep);
+      listening.abort();
     };
   }, [run, isUnsaved]);
 }

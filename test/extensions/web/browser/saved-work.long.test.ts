@@ -42,6 +42,7 @@ describe.skipIf(executablePath === undefined)("the user's work", () => {
         .getByRole('button', { name: /^crash / })
         .click();
       await page.getByText('Back to the run without your change').waitFor();
+      await click(page, 'Close');
     };
     const listBranches = async () => {
       await page.getByRole('tab', { name: 'Branches' }).click();

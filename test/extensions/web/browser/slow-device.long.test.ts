@@ -1,7 +1,7 @@
 import { afterAll, expect, it } from 'vitest';
 import { executablePath } from '../../../../scripts/browser.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { closeTabs, newTab, open, sharedBrowser, writtenFromText } from '../../support/browser.ts';
+import { closeTabs, newTab, open, sharedBrowser, soon, writtenFromText } from '../../support/browser.ts';
 
 const folder = temporaryFolder();
 afterAll(closeTabs);
@@ -34,8 +34,9 @@ it.skipIf(executablePath === undefined)(
     const devtools = await page.context().newCDPSession(page);
     await devtools.send('Emulation.setCPUThrottlingRate', { rate: 6 });
     await page.keyboard.press('Space');
-    const frames = await page.waitForFunction('window.framesAfterPause');
-    expect(await frames.jsonValue()).toBeLessThanOrEqual(3);
+    const readCount = () => page.evaluate('window.framesAfterPause');
+    await soon(async () => expect(await readCount()).toBeDefined());
+    expect(await readCount()).toBeLessThanOrEqual(3);
   },
   120_000,
 );
