@@ -19,8 +19,17 @@ export interface RunData {
   readonly fingerprint: string | null;
   /** Only in an HTML file of hosted code, which a browser cannot run. */
   readonly explanations?: readonly PreparedExplanation[];
+  /** All parts of a lesson that has several, in order. They count only while `recording` is one of them. */
+  readonly parts?: readonly PartData[] | undefined;
   /** If it is there, the page shows the runs of one of these side by side, and the user chooses which. */
   readonly experiments?: readonly ExperimentData[];
+}
+
+export interface PartData {
+  /** The name of its file, without `.recording`. */
+  readonly name: string;
+  /** The text of that file. */
+  readonly recording: string;
 }
 
 /** Several runs of the scenario. */

@@ -7,6 +7,7 @@ import type { Shell } from '../../../cli/shell/shell.ts';
 import { listOutsideFiles } from '../../../loader/data-files.ts';
 import { writeNew } from '../../../loader/disk/write.mjs';
 import type { LoadedExperiment } from '../../../loader/experiment.ts';
+import { loadOtherParts } from '../../../loader/lesson-parts.ts';
 import type { Source } from '../../../loader/load.ts';
 import { describeWriteFailure, tryOrExplain } from '../../../loader/process/errors.ts';
 import { portableJoin } from '../../../loader/process/paths.ts';
@@ -16,7 +17,7 @@ import { escapeLine } from '../../../sim/base/escape.ts';
 import { renderExperimentPage, renderPage } from '../page/render.ts';
 
 export async function writePage(run: Source | LoadedRecording, target: OutputTarget, shell: Shell): Promise<void> {
-  const html = await renderPage(run, shell);
+  const html = await renderPage(run, shell, 'recording' in run ? await loadOtherParts(run, shell) : []);
   writeOutput(target, html);
   announcePage(run, target.path, html, shell);
 }

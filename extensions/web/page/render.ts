@@ -1,6 +1,7 @@
 /** A run and the simulator as one HTML file. */
 
 import type { LoadedExperiment } from '../../../loader/experiment.ts';
+import { lessonName } from '../../../loader/lesson-parts.ts';
 import type { Source } from '../../../loader/load.ts';
 import { InputError } from '../../../loader/process/errors.ts';
 import type { Pace } from '../../../loader/process/pace.ts';
@@ -9,7 +10,7 @@ import { createLesson } from '../../../player/lesson/lesson.ts';
 import { findOpening } from '../../../player/playback/first-failure.ts';
 import { Player } from '../../../player/playback/player.ts';
 import { StartupError } from '../../../player/playback/runner.ts';
-import type { ExperimentData, RunData } from '../../../player/run-data.ts';
+import type { ExperimentData, PartData, RunData } from '../../../player/run-data.ts';
 import { listHostedCode } from '../../../sim/contract/hosting.ts';
 import { isLecture } from '../../../sim/recording/lecture.ts';
 import { checkFileSize, recordingText } from '../../../sim/recording/write.ts';
@@ -21,9 +22,14 @@ type Run = Source | LoadedRecording;
 
 /**
  * The HTML of a scenario opens at the first failure, so this plays the run.
+ * @param otherParts those of a lesson that has several. The file gets them all.
  * @throws InputError if a browser cannot run its code. @throws the reason of an aborted signal.
  */
-export async function renderPage(run: Run, { signal, onProgress, ...clock }: PageControl): Promise<string> {
+export async function renderPage(
+  run: Run,
+  { signal, onProgress, ...clock }: PageControl,
+  otherParts: readonly LoadedRecording[] = [],
+): Promise<string> {
   const turn = async () => {
     onProgress?.();
     await clock.turn();
@@ -31,10 +37,19 @@ export async function renderPage(run: Run, { signal, onProgress, ...clock }: Pag
   };
   const pace = { nowMs: clock.nowMs, turn };
   const data = await ('recording' in run ? recordingRun(run, pace) : scenarioRun(run, pace)).catch(explainStartup);
-  const html = renderHtmlFile('recording' in run ? run.scenario.title : run.title, data, await bundle(run.code));
+  const parts = 'recording' in run && otherParts.length > 0 ? toPartData([run, ...otherParts]) : undefined;
+  const code = [run, ...otherParts].find((each) => each.code !== null)?.code ?? null;
+  const title = 'recording' in run ? run.scenario.title : run.title;
+  const html = renderHtmlFile(title, { ...data, parts }, await bundle(code));
   // `replay` reads such a file too.
   if (data.recording !== null) checkFileSize(Buffer.byteLength(html));
   return html;
+}
+
+function toPartData(parts: readonly LoadedRecording[]): readonly PartData[] {
+  return parts
+    .toSorted((a, b) => (a.recording.lesson?.part ?? 1) - (b.recording.lesson?.part ?? 1))
+    .map(({ file, recording }) => ({ name: lessonName(file), recording: recordingText(recording) }));
 }
 
 /** The browser plays the runs, so this plays none. @throws InputError if it cannot run their code. */

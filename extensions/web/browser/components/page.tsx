@@ -9,6 +9,7 @@ import { AuthorProvider } from '../lesson/author/context.tsx';
 import { AuthorPanel } from '../lesson/author/panel.tsx';
 import { Figure } from '../lesson/figure.tsx';
 import { Lesson } from '../lesson/lesson.tsx';
+import { openLesson } from '../lesson/next.tsx';
 import { Aside } from '../picture/aside.tsx';
 import { Legend } from '../picture/shapes.tsx';
 import { StepList } from '../picture/step-list.tsx';
@@ -73,6 +74,7 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
             lesson={lesson}
             act={act}
             isOwn={state.submission === null}
+            onLeave={(name) => openLesson(name, session)}
             figure={page.figure && <Figure figure={page.figure} state={state} page={page} act={act} />}
           />
         ) : (

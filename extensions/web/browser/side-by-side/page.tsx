@@ -39,8 +39,10 @@ function useRuns(workerUrl: string, run: RunData, experiment: ExperimentData) {
     const client = new WorkerClient(workerUrl);
     const atUs = parseClock(location.hash.slice(1)) ?? undefined;
     // While the runs begin again, the last rows stay.
-    const onFrame = (next: SideBySideFrame) =>
+    const onFrame = (next: SideBySideFrame) => {
+      client.askForNextFrame();
       setFrame((last) => ({ ...next, board: next.board ?? last?.board ?? null }));
+    };
     client.call({ kind: 'openSideBySide', run, experiment, cells: CELLS, atUs }, onFrame).catch((error: Error) => {
       if (!client.isTerminated) setFailure(error.message);
     });

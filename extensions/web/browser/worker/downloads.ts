@@ -12,12 +12,17 @@ export interface TextFile {
 }
 
 export function exportRecording(_: object, state: WorkerState): TextFile {
+  const { view } = requireSession(state).session.getSnapshot();
+  return { name: `${fileName(view)}.recording`, text: saveAllBranches(state) };
+}
+
+/** The text of a recording for a file. The user is told of branches that it cannot hold. */
+export function saveAllBranches(state: WorkerState): string {
   const { session, recordings } = requireSession(state);
-  const { view } = session.getSnapshot();
   const text = recordingText(recordings.lectureSoFar());
   if (recordings.omitted.length > 0) session.warn({ why: describeOmitted(recordings.omitted) });
   state.savedWork?.update(recordings.keepsBranches ? 'all branches' : 'this branch');
-  return { name: `${fileName(view)}.recording`, text };
+  return text;
 }
 
 /** The requests so far, as `--requests` writes them. */

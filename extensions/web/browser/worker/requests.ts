@@ -10,8 +10,10 @@
 import { loadLessonDraft, pauseAndLocate, validateDraftStop, visitStop, writeLesson } from './author.ts';
 import { captureFile, captureRun } from './capture.ts';
 import { exportAnswers, exportRecording } from './downloads.ts';
-import { complete, diagnose, exportScenario, hover, listTraits } from './editor/service.ts';
+import { exportScenario } from './editor/export.ts';
+import { complete, diagnose, hover, listTraits } from './editor/service.ts';
 import { judgeEdit } from './editor/verdict.ts';
+import { nextFrame } from './frames.ts';
 import { gradeFile, readAssignments, startGrading } from './grading.ts';
 import { computeOutline } from './outline.ts';
 import { preview } from './preview.ts';
@@ -25,6 +27,7 @@ const HANDLERS = {
   // The run on the screen
   open: openSession,
   act,
+  nextFrame,
   filter: setFilter,
   setRoomForPanes,
   exportRecording,

@@ -33,12 +33,14 @@ export function openSideBySide(
       plan,
       limitUs: plan.durationUs,
     }));
+    const send = () => emit({ ...session.read(cells), injections: session.runs.injections });
+    const changed = (): void => state.frames.offer(send, changed);
     const session: SideBySide = new SideBySide({
       experiment: { title: loaded[0].scenario.title, factors: experiment.factors, runs },
       clock: state.clock,
       playing: atUs === undefined,
       atUs,
-      changed: () => emit({ ...session.read(cells), injections: session.runs.injections }),
+      changed,
       fail,
     });
     state.sideBySide = session;

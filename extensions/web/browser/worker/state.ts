@@ -6,6 +6,7 @@ import type { SideBySide } from '../../../../player/side-by-side/session.ts';
 import type { System } from '../../../../sim/index.ts';
 import type { GradeFile } from '../../../grading/homework/grade-file.ts';
 import type { Schema } from './editor/schema.ts';
+import { FrameGate } from './frames.ts';
 import type { SavedWork } from './saved-work.ts';
 
 export type Systems = ReadonlyMap<string, System>;
@@ -19,6 +20,7 @@ export interface WorkerState {
   sideBySide: SideBySide | null;
   /** Null without a session. */
   savedWork: SavedWork | null;
+  readonly frames: FrameGate;
   /** Selects the events of the log and of the diagram. */
   filter: string;
   /** Whether the stage is large enough for a close-up. */
@@ -38,6 +40,7 @@ export function createWorkerState(systems: Systems, clock: Clock): WorkerState {
     session: null,
     sideBySide: null,
     savedWork: null,
+    frames: new FrameGate(),
     filter: '',
     hasRoomForPanes: false,
     previews: 0,
