@@ -23,9 +23,11 @@ const runs = all(
   /\.\/peerscope (?:diff |hunt |study |why )?(?!out\/|bench\/|replay )(\S+)(.* --(?:set|vary) [^`#\n]*)/g,
 ).flatMap(([, scenario, options]) => {
   const set = all(options, /--(?:set|systems) (?:"[^"]*"|\S+)/g).map(([option]) => option);
-  const levels = all(options, /--vary "?(\S+)=([^\s"]+)/g).flatMap(([, path, values]) =>
-    values.split(',').map((value) => ['--set', `${path}=${value}`]),
+  const factors = all(options, /--vary "?(\S+)=([^\s"]+)/g).map(([, name, values]) =>
+    values.split(',').map((value) => `--vary ${name}=${value}`),
   );
+  // With one level of each factor, it is a single run. The other factors have their first.
+  const levels = factors.flatMap((own) => own.map((level) => factors.map((each) => (each === own ? level : each[0]))));
   return (levels.length === 0 ? [[]] : levels).map((level) =>
     [copies.get(scenario) ?? scenario, ...set, ...level].join(' '),
   );
