@@ -15,6 +15,7 @@ import {
   type Simulation,
 } from '../../sim/index.ts';
 import { type Fact, type FactOf, type RunStep, type StepReader, StepRecorder } from '../../sim/steps/recorder.ts';
+import { describeRestoration, describeViolation } from '../story/property-text.ts';
 import { EventMarkers, nameTargets } from './event-markers.ts';
 import {
   EMPTY_FIELDS,
@@ -126,7 +127,7 @@ export class EventLog implements StepReader {
     this.recorder.interrupt();
   }
 
-  read(fact: Fact, step?: RunStep | null): void {
+  read(fact: Fact, step?: RunStep | null, run?: Simulation): void {
     this.onFact?.(fact);
     if (fact.what === 'event') this.onEvent(fact.event);
     else if (fact.what === 'input') this.onInput(fact, step?.arrival);
@@ -137,7 +138,7 @@ export class EventLog implements StepReader {
     else if (fact.what === 'began') this.onOperationBegin(fact.record);
     else if (fact.what === 'ended') this.onOperationEnd(fact.record);
     else if (fact.what === 'fault') this.onFault(fact);
-    else if (fact.what === 'property') this.onProperty(fact);
+    else if (fact.what === 'property') this.onProperty(fact, run);
     else if (fact.what === 'breakdown') this.onContractViolation(fact.violation);
     if (fact.what === 'event' || fact.what === 'input') this.actor = this.kept.at(-1);
   }
@@ -214,13 +215,16 @@ export class EventLog implements StepReader {
     this.refineOrAdd({ kind: 'fault', detail: targets.named ?? label, bad: true }, (last) => last.kind === 'schedule');
   }
 
-  private onProperty({ name, holds, message }: FactOf<'property'>): void {
+  private onProperty({ name, holds, message }: FactOf<'property'>, run?: Simulation): void {
     // A property that holds at its first check gets no marker.
     const isFirst = this.simulation === null || this.simulation.events === 0;
     const now = this.now();
+    // The words depend on the state, so they are written at once.
+    const clause = run && (holds ? describeRestoration(name, run) : describeViolation(name, message ?? '', run));
+    const plain = clause === undefined ? {} : { clause };
     if (!(isFirst && holds)) {
       const kind = holds ? 'restored' : 'violated';
-      this.markers.add({ ...now, kind, label: name, why: message, meaning: 'allowed' });
+      this.markers.add({ ...now, kind, label: name, why: message, meaning: 'allowed', ...plain });
     }
     if (this.isMuted) return;
     if (this.simulation !== null) this.markers.observe(this.simulation);
@@ -230,7 +234,7 @@ export class EventLog implements StepReader {
     const because = message === null ? '' : `: ${message}`;
     const status = holds ? 'holds' : `${rating === null ? notTrueText(now) : 'is violated'}${because}`;
     const detail = `"${name}" ${status}`;
-    this.add({ kind: 'property', detail, bad: rating === 'wrong', rating });
+    this.add({ kind: 'property', detail, bad: rating === 'wrong', rating, ...plain });
   }
 
   private onContractViolation(violation: ContractViolation): void {

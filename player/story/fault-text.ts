@@ -19,12 +19,23 @@ const PHRASES: Readonly<Record<string, readonly [one: string, several?: string]>
   partition: ['the network was partitioned'],
   degrade: ['the network was degraded'],
   heal: ['the network healed'],
+  lose: ['the network lost a message'],
+  deliver: ['the loss of a packet was prevented'],
+  skip: ['the scenario skipped an event'],
+};
+
+/** By the kind of a fault that fires at a single message: what has happened to that message. */
+const FATES: Readonly<Record<string, string>> = {
+  delayMessage: 'delayed',
+  dropMessage: 'dropped',
+  duplicateMessage: 'duplicated',
 };
 
 const MAX_NAMED = 3;
 
-/** False for a fault at a single message, and for a crash that still waits for its moment. */
+/** False for a fault that still waits for its moment or its message. */
 export function hasSentence({ detail, subjects = [] }: FaultLabels): boolean {
+  if (detail?.ends !== undefined) return true;
   const [phrase] = PHRASES[detail?.kind ?? ''] ?? [];
   return phrase !== undefined && (subjects.length > 0 || !phrase.includes('{}'));
 }
@@ -33,9 +44,9 @@ export function hasSentence({ detail, subjects = [] }: FaultLabels): boolean {
 export function describeFaults(faults: readonly FaultLabels[], nameOf: (address: Address) => string): string {
   const kinds = new Set(faults.filter(hasSentence).map(({ detail }) => detail?.kind ?? ''));
   const phrases = [...kinds].map((kind) => {
-    const subjects = [
-      ...new Set(faults.flatMap(({ detail, subjects = [] }) => (detail?.kind === kind ? subjects : []))),
-    ];
+    const own = faults.filter((each) => each.detail?.kind === kind && hasSentence(each));
+    if (kind in FATES) return describeMessages(own, FATES[kind], nameOf);
+    const subjects = [...new Set(own.flatMap(({ subjects = [] }) => subjects))];
     const [one, several = one] = PHRASES[kind];
     const who = subjects.length > MAX_NAMED ? counted(subjects.length, 'node') : joinPhrases(subjects.map(nameOf));
     return (subjects.length === 1 ? one : several).replace('{}', () => who);
@@ -43,6 +54,14 @@ export function describeFaults(faults: readonly FaultLabels[], nameOf: (address:
   return [...phrases, ...faults.flatMap((each) => (hasSentence(each) ? [] : (each.named ?? each.label)))].join(
     ', and ',
   );
+}
+
+function describeMessages(faults: readonly FaultLabels[], fate: string, nameOf: (address: Address) => string): string {
+  if (faults.length > 1) return `${counted(faults.length, 'message')} were ${fate}`;
+  const { messageKind, ends } = faults[0].detail ?? {};
+  const [from, to] = ends?.map(nameOf) ?? [];
+  const what = messageKind === undefined ? 'TCP segment' : `${messageKind} message`;
+  return `the ${what} from ${from} to ${to} was ${fate}`;
 }
 
 export const joinPhrases = (phrases: readonly string[]) =>

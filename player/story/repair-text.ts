@@ -1,12 +1,11 @@
 /** How a fault has ended, from its row in the table of faults. A story and the last step of a repair both say this. */
 import { capitalize, counted } from '../../sim/base/format.ts';
-import { findProperty } from '../../sim/contract/progress.ts';
-import { checkProperty } from '../../sim/contract/violation.ts';
 import type { Simulation } from '../../sim/index.ts';
 import { describeDamage } from '../../sim/observers/recovery/damage.ts';
 import { describeRepair, nameIncident } from '../../sim/report/incident-text.ts';
 import { type Incident, listIncidents } from '../../sim/report/incidents.ts';
 import { formatHarm, resultOf } from '../../sim/report/requests.ts';
+import { describeRestoration, describeViolation } from './property-text.ts';
 
 /** More names would not fit into a headline. The list of events has them all. */
 const MAX_NAMED = 2;
@@ -34,21 +33,18 @@ export function describeLatestRepair(simulation: Simulation, toldUs: number | nu
 
 /** A built-in system says in plain words what the most basic of the properties means. */
 function describeState({ repair, properties, state }: Incident, simulation: Simulation): string | null {
-  const { inOrder = [], headlines } = simulation.plan.system;
-  const clauses = headlines?.properties[inOrder.find((name) => properties.includes(name)) ?? ''];
-  if (clauses === undefined)
+  const { inOrder = [] } = simulation.plan.system;
+  const restored = describeRestoration(inOrder.find((name) => properties.includes(name)) ?? '', simulation);
+  if (restored === undefined)
     return properties.length > MAX_NAMED ? `${properties.length} properties hold again` : state;
-  if (repair !== 'done') return describePresentDamage(simulation);
-  return clauses.describeRestored?.(simulation.world, simulation.judged) ?? clauses.restored ?? null;
+  return repair === 'done' ? restored : describePresentDamage(simulation);
 }
 
 /** What is broken now, as a clause. Null if nothing is, or if the system does not say what. */
-export function describePresentDamage({ recoveries, plan: { system }, world, judged }: Simulation): string | null {
-  const damage = recoveries.findDamage();
+export function describePresentDamage(simulation: Simulation): string | null {
+  const damage = simulation.recoveries.findDamage();
   if (damage === null) return null;
-  const clauses = system.headlines?.properties[damage.property ?? ''];
-  if (clauses === undefined) return describeDamage(damage);
-  const property = clauses.describeDamage && findProperty(system, damage.property ?? '');
-  const violation = property && checkProperty(property, world, judged);
-  return (violation && clauses.describeDamage?.(violation, world, judged)) ?? damage.message;
+  const { property, message } = damage;
+  const plain = property === null || message === null ? undefined : describeViolation(property, message, simulation);
+  return plain ?? describeDamage(damage);
 }

@@ -8,7 +8,7 @@ import { stallText } from '../../sim/steps/text.ts';
 import { listOperations, Suggestions } from '../operations/suggestions.ts';
 import { clipSentence, plainText } from '../picture/legend.ts';
 import { buildScene, type SceneOptions } from '../picture/scene.ts';
-import { isLostInTransit, type LogEntry } from '../playback/log-entry.ts';
+import { findLastEvent, isLostInTransit, type LogEntry } from '../playback/log-entry.ts';
 import type { Player } from '../playback/player.ts';
 import {
   type Bookmark,
@@ -68,9 +68,7 @@ export function buildViewModel(
   const results = log.markers.latestResults(focus.listedUpTo, MAX_RESULTS, untilUs, injections);
   // A result that lies ahead may name processes that do not exist yet.
   const past = results.filter(({ endUs }) => (endUs ?? 0) <= simulation.nowUs);
-  const { detail } = log.justViolated ?? {};
-  const violation: RichText =
-    detail === undefined ? [] : [['✗ ', 'wrong'], clipSentence(detail, MAX_VIOLATION_LENGTH - '✗ '.length)];
+  const violation = writeViolation(log.justViolated);
   const stepped = entries.findLast(({ step }) => step !== null);
   const lastStep = stepped && { process: stepped.process, before: stepped.step?.before };
   const ofRepair = repairStep?.arrival ? [repairStep.arrival] : [];
@@ -124,7 +122,7 @@ export function buildViewModel(
     followed,
     isOwn,
     held,
-    sentence: plainText(scene.now) || eventText(entries.at(-1), texts),
+    sentence: plainText(scene.now) || eventText(findLastEvent(entries), texts),
     entries,
     chapters,
     bookmarks,
@@ -158,6 +156,12 @@ export function buildViewModel(
     listRestartable: () => listRestartable(peers, simulation, chapters),
     isHostDown: ({ address }) => address < world.size && !world.reachable(address, address),
   };
+}
+
+function writeViolation(entry: LogEntry | undefined): RichText {
+  if (entry === undefined) return [];
+  const [lead, text] = entry.clause === undefined ? ['✗ ', entry.detail] : ['✗ Violation: ', `${entry.clause}.`];
+  return [[lead, 'wrong'], clipSentence(text, MAX_VIOLATION_LENGTH - lead.length)];
 }
 
 function eventText(last: LogEntry | undefined, texts: Texts): string {

@@ -10,14 +10,17 @@ import {
 import type { Item } from './holder-index.ts';
 import type { Registry } from './registrations.ts';
 import { entriesOf } from './trie.ts';
+import { nameOf } from './world.ts';
 
 /** For a violation about a server and a holder. */
 export function describeInaccuracy<P extends ProtocolTypes>({ processes }: Violation, world: World<P>): string {
-  const [server, holder] = processes.map((address) => world.process(address).name);
-  return world.alive(processes[1])
+  const [server, holder] = processes.map((address) => nameOf(address, world));
+  return processes[1] < world.size && world.alive(processes[1])
     ? `the index of ${server} is wrong about the files of ${holder}`
     : `${server} still lists the files of ${holder}, which is gone`;
 }
+
+export const describeFalseNegative = () => 'a search has missed a file that was available all the time';
 
 /** Names one of the processes that no server has registered, and counts the others. */
 export function describeUnregistered<P extends ProtocolTypes>({ processes }: Violation, world: World<P>): string {

@@ -5,7 +5,7 @@ import type { World } from './world.ts';
 
 /** All texts are clauses, without a capital letter or a full stop. */
 export interface Headlines<P extends ProtocolTypes = ProtocolTypes, J = unknown> {
-  /** For each property of `inOrder`. */
+  /** For each property. Those of `inOrder` also say what is restored. */
   readonly properties: Readonly<Record<string, PropertyClauses<P, J>>>;
   /** What the sides of a partition have become. Null if there is nothing to say. */
   describeSides?(sides: readonly NetworkSide[], world: World<P>, judgeState: J): string | null;
@@ -16,7 +16,7 @@ export interface PropertyClauses<P extends ProtocolTypes, J> {
   readonly restored?: string;
   /** In place of `restored`, if that must name a process. */
   describeRestored?(world: World<P>, judgeState: J): string;
-  /** What is wrong while it is false. Default: the message of its violation, which must then dump no state. */
+  /** What is wrong while it is false. Default: the message of its violation, which must then be a clause that dumps no state. */
   describeDamage?(violation: Violation, world: World<P>, judgeState: J): string;
 }
 

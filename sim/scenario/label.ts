@@ -16,6 +16,8 @@ export interface ActionDetail {
   readonly hit?: readonly number[];
   /** For a fault that has fired at a message: the kind of that message. */
   readonly messageKind?: string;
+  /** @internal For such a fault: the addresses of the sender and the receiver. */
+  readonly ends?: readonly [from: number, to: number];
   /** For churn: the label without its prefix. */
   readonly shortLabel?: string;
 }

@@ -14,6 +14,7 @@ export const SYMBOL_GROUPS: readonly SymbolGroup[] = [
       ['▒ ✓', 'the time from a fault to its repair, and the repair'],
       ['✗', 'a violation, a wrong result or no result; yellow if the scenario expects the violation'],
       ['⚑', 'a bookmark'],
+      ['Ø', 'in runs side by side: some requests had no result, and others a wrong one'],
     ],
   },
   {

@@ -16,6 +16,8 @@ const aboutList =
     return origin === undefined ? message : describe(peer, origin);
   };
 
+const describeUnheardRestart = aboutList((peer, origin) => `${peer} has not heard that ${origin} has restarted`);
+
 export const headlines: Headlines<GossipTypes, JudgeState> = {
   properties: {
     'a peer is running': { restored: 'a peer runs again' },
@@ -25,7 +27,7 @@ export const headlines: Headlines<GossipTypes, JudgeState> = {
     },
     'no list from before a restart': {
       restored: 'all peers have heard of the restart',
-      describeDamage: aboutList((peer, origin) => `${peer} has not heard that ${origin} has restarted`),
+      describeDamage: describeUnheardRestart,
     },
     'no list aged by a clock': { restored: 'no clock makes a list look too old' },
     'no false suspicion': { restored: 'nobody suspects a live peer' },
@@ -34,6 +36,25 @@ export const headlines: Headlines<GossipTypes, JudgeState> = {
       restored: 'all estimates are near the mean again',
       describeDamage: () => 'some estimates are far from the mean',
     },
+    'version monotonic': { describeDamage: () => 'a peer has replaced a list by an older one' },
+    'no fabrication': { describeDamage: () => 'a peer holds a list that nobody has published' },
+    'all up to date': { describeDamage: aboutList((peer, origin) => `${peer} lacks the latest list of ${origin}`) },
+    convergence: {
+      describeDamage: aboutList((peer, origin) => `an update of ${origin} has not reached ${peer} in time`),
+    },
+    'dead metadata gone': {
+      describeDamage: aboutList((peer, origin) => `${peer} still holds the list of ${origin}, which died long ago`),
+    },
+    'no zombie': {
+      describeDamage: aboutList((peer, origin) => `${peer} holds a list of ${origin} that should have expired`),
+    },
+    'restarts heard': { describeDamage: describeUnheardRestart },
+    'no flicker': { describeDamage: () => 'a peer has learned an expired list again' },
+    'no stale names': { describeDamage: () => 'a peer uses a list that is too old for its results' },
+    'dead suspected': {
+      describeDamage: aboutList((peer, origin) => `${peer} does not suspect ${origin}, which is dead`),
+    },
+    'files survive restarts': {},
   },
   describeSides,
 };

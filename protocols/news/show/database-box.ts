@@ -27,21 +27,11 @@ export function describeDatabase(
 ): readonly Rows[] {
   const state = world.process(address).state as DatabaseState;
   const commits = canCommit(address, world);
-  const lags = commits ? [] : describeLag(state.tables.news, judgeState.tables.news);
-  if (state.duty !== 'primary' && world.alive(address)) return lags.map((lag) => [lag]);
+  const stocks = commits ? [countItems(state.tables.news)] : describeLag(state.tables.news, judgeState.tables.news);
+  if (isStandingBy(address, world)) return stocks.map((lag) => [lag]);
 
-  const [duty, briefDuty] = commits
-    ? [say('✓ can commit', 'right'), say('✓ commits', 'right')]
-    : [say('✗ cannot commit', 'wrong'), say('no commits', 'wrong')];
-  const stocks = commits ? [countItems(state.tables.news)] : lags;
-  // A primary that commits is ahead of the committed items only for a moment.
-  const extra = commits ? 0 : countMissing(state.tables.news, judgeState.tables.news);
-  const summary = [
-    // A single database that works has nothing to say about its duty.
-    ...(commits && cluster.databases.length === 1 ? [] : [duty]),
-    stocks[0],
-    ...(extra === 0 ? [] : [say(`${formatNumber(extra)} not committed`, 'wrong')]),
-  ];
+  const [duty, briefDuty] = describeCommits(commits);
+  const summary = summarizeDatabase(address, cluster, world, judgeState);
   const items = listItems(state, cluster, sought);
   const flawed = commits ? items.filter(({ isMarked }) => isMarked) : [];
   const shorten = (rows: Rows) => rows.map((_, omitted) => rows.slice(0, rows.length - omitted));
@@ -56,6 +46,29 @@ export function describeDatabase(
   ];
 }
 
+/** Whether it can commit, and how many items it has or lacks. A UI without boxes writes this at its node. */
+export function summarizeDatabase(address: Address, cluster: NewsView, world: NewsWorld, { tables }: JudgeState): Rows {
+  const { news } = (world.process(address).state as DatabaseState).tables;
+  if (canCommit(address, world))
+    // A single database that works has nothing to say about its duty.
+    return cluster.databases.length === 1 ? [countItems(news)] : [describeCommits(true)[0], countItems(news)];
+  const [lag] = describeLag(news, tables.news);
+  if (isStandingBy(address, world)) return [lag];
+  // Only here does the count matter: a primary that commits is ahead of the committed items just for a moment.
+  const extra = countMissing(news, tables.news);
+  const uncommitted = extra === 0 ? [] : [say(`${formatNumber(extra)} not committed`, 'wrong')];
+  return [describeCommits(false)[0], lag, ...uncommitted];
+}
+
+const isStandingBy = (address: Address, world: NewsWorld) =>
+  world.alive(address) && (world.process(address).state as DatabaseState).duty !== 'primary';
+
+/** One row, long and short. */
+const describeCommits = (commits: boolean): Rows =>
+  commits
+    ? [say('✓ can commit', 'right'), say('✓ commits', 'right')]
+    : [say('✗ cannot commit', 'wrong'), say('no commits', 'wrong')];
+
 const countItems = ({ size }: Table<NewsRow>) => (size === 0 ? say('no news', 'quiet') : say(counted(size, 'item')));
 
 /** How many of the committed items a database lacks: one row, from long to short. */
@@ -64,9 +77,7 @@ function describeLag(own: Table<NewsRow>, committed: Table<NewsRow>): Rows {
   if (committed.size === 0) return [countItems(committed)];
   if (lacking === 0) return [say(committed.size === 1 ? 'has the 1 item' : `has all ${all}`), say('up to date')];
   const count = formatNumber(lacking);
-  return [`${counted(lacking, 'item')} not copied`, `${count} not copied`, `lacks ${count}`].map((text) =>
-    say(text, 'wrong'),
-  );
+  return [`${counted(lacking, 'item')} behind`, `${count} behind`].map((text) => say(text, 'wrong'));
 }
 
 /** Two primaries may have given the same number to different items. */

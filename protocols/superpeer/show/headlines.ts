@@ -1,6 +1,11 @@
 /** The damage and the repair of the network in plain words. */
 import { counted, type Headlines } from '../../../sim/protocol.ts';
-import { describeInaccuracy, describeSplitIndex, describeUnregistered } from '../../common/index-headlines.ts';
+import {
+  describeFalseNegative,
+  describeInaccuracy,
+  describeSplitIndex,
+  describeUnregistered,
+} from '../../common/index-headlines.ts';
 import type { JudgeState } from '../judge/state.ts';
 import type { SuperpeerTypes } from '../types.ts';
 
@@ -22,6 +27,14 @@ export const headlines: Headlines<SuperpeerTypes, JudgeState> = {
     'superpeers reach each other': { restored: 'searches reach all superpeers again' },
     'partners share their index': { restored: 'partners have the same index again' },
     'no client is cut off': { restored: 'all peers reach each other again' },
+    'registered once': {},
+    'no false negative': { describeDamage: describeFalseNegative },
+    'no wrong peer': { describeDamage: () => 'a search has named a peer that never had the file' },
+    'no peer goes dark': { describeDamage: () => 'a peer has shut down, because it had lost its superpeer' },
+    're-homed in time': { describeDamage: () => 'a peer has not found a new superpeer in time' },
+    'hands out evenly': { describeDamage: () => 'the balancer has assigned the peers unevenly' },
+    'found elsewhere': {},
+    'files survive restarts': {},
   },
   describeSides: (sides, world) => describeSplitIndex('superpeer', sides, world),
 };

@@ -108,7 +108,7 @@ test('a sequence diagram has only the kinds of messages that the step names, and
 test.runIf(isLong)('an exercise shows its run at the first violation, and then the run of the last attempt', () => {
   const { figure, act } = attend(steps.length);
   expect(figure).toMatchObject({ kind: 'exercise', attempt: 0, panes: [{ verdict: { status: 'violated' } }] });
-  expect(figure?.panes[0]?.view.sentence).toContain('is violated');
+  expect(figure?.panes[0]?.view.sentence).toMatch(/^✗ Violation: \S+ published .+ once, but \S+ got it 2 times\.$/);
   act({ kind: 'lesson', step: { kind: 'set', key: 'traits.idempotencyKeys', value: true } });
   expect(act({ kind: 'lesson', step: { kind: 'next' } }).figure).toMatchObject({
     attempt: 1,

@@ -140,3 +140,13 @@ describe('the card of the selected process', () => {
     expect(readBeliefs(text, time, name)).toEqual(expected);
   });
 });
+
+test('a side with little room says in words how many of its requests had no result', () => {
+  const { screen } = open(
+    `{ system: news, variant: hardened, nodes: 2, duration: 2m, faults: { at: 5s, partition: [[database, agent1, user1], rest] },
+      config: { areas: [sport, science], agents: 2, services: 2, replicas: 1, standby: true },
+      script: [{ at: 10s, read: { node: user1, area: sport } }, { at: 20s, read: { node: user2, area: sport } }] }`,
+    '90s',
+  );
+  expect(screen()).toMatch(/Side A +1 of 1 no result +▒ Side B +1 correct/);
+});

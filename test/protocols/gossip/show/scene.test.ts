@@ -26,7 +26,7 @@ function sending(fixture: JudgeFixture, origin: number, ...receivers: number[]):
 }
 
 describe('the matrix', () => {
-  const FACTS = [[['↓ peer', 'quiet']], [['→ its version of each origin', 'quiet']]];
+  const FACTS = ['row: a peer', 'column: whose files it knows', 'v5: 5th update'].map((text) => [[text, 'quiet']]);
 
   test('is empty before the first version', () => {
     const arrow = { from: 0, to: 1, words: ['read'] } as unknown as Arrow;

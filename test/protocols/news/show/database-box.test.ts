@@ -19,11 +19,11 @@ function drawAfter(fault: string) {
 
 test.each([
   ['', ['✓ can commit', '5 items', 'has all 5 items', 'sport →commission1']],
-  ['{ at: 5s, crash: standby }', ['✓ can commit', '3 items not copied']],
-  ['{ at: 5s, crash: database }', ['✓ can commit', '✗ cannot commit', '3 items not copied', 'primary: standby']],
+  ['{ at: 5s, crash: standby }', ['✓ can commit', '3 items behind']],
+  ['{ at: 5s, crash: database }', ['✓ can commit', '✗ cannot commit', '3 items behind', 'primary: standby']],
   [
     '{ at: 5s, partition: [[database, user1], rest] }',
-    ['✓ can commit', '✗ cannot commit', '3 items not copied', 'primary: standby'],
+    ['✓ can commit', '✗ cannot commit', '3 items behind', 'primary: standby'],
   ],
 ])('after "%s", it says %j, and cuts, counts and crosses nothing', (fault, texts) => {
   const picture = drawAfter(fault);
