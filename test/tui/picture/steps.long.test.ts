@@ -38,7 +38,11 @@ it.each([
   [
     'originals/news',
     '7.05s',
-    [/▸sport +→commission1/, /Rain stops the race/, /▸1\. ana → agent +who serves sport\? +connecting/],
+    [
+      /▸sport +→commission1/,
+      /│ sport: Rain stops the│\n.*│ +race +│/,
+      /▸1\. ana → agent +who serves sport\? +connecting/,
+    ],
   ],
   [
     'originals/gossip',
