@@ -20,6 +20,7 @@ export interface PropertyClauses<P extends ProtocolTypes, J> {
   describeDamage?(violation: Violation, world: World<P>, judgeState: J): string;
 }
 
+/** One side of a partition, as a headline speaks of it. */
 export interface NetworkSide {
   /** Such as `side A`. */
   readonly name: string;
