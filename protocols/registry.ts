@@ -1,5 +1,4 @@
 /** The systems that come with Peerscope. */
-import { markTested } from '../sim/contract/strictness.ts';
 import type { System } from '../sim/protocol.ts';
 import { chord } from './chord/index.ts';
 import { gossip } from './gossip/index.ts';
@@ -11,7 +10,7 @@ import { superpeer } from './superpeer/index.ts';
 // biome-ignore lint/suspicious/noExplicitAny: see above
 const all: readonly System<any, any, any, any>[] = [supernode, chord, superpeer, news, gossip];
 
-export const systems: ReadonlyMap<string, System> = new Map(all.map((system) => [system.name, markTested(system)]));
+export const systems: ReadonlyMap<string, System> = new Map(all.map((system) => [system.name, system]));
 
 /** The systems that a module exports. */
 export function systemsIn(module: object): readonly System[] {

@@ -36,20 +36,6 @@ export interface UserCall {
   readonly frames: readonly string[] | null;
 }
 
-/** The parts of a plan that say whose code runs. */
-interface PlannedCode {
-  readonly system: { readonly isBuiltIn?: boolean; readonly modification?: Modification };
-  readonly made?: { readonly traits: Readonly<Record<string, unknown>> };
-}
-
-export function isModified({ system, made }: PlannedCode): boolean {
-  return system.modification !== undefined && made?.traits[MODIFIED] === true;
-}
-
-export function runsUserCode(plan: PlannedCode): boolean {
-  return plan.system.isBuiltIn !== true || isModified(plan);
-}
-
 /** What the trait adds to the configuration. */
 export interface ModifiedConfig {
   /** Runs a change. `why` replaces this function to watch the user's code. */

@@ -26,14 +26,12 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
    * field that the check has read can.
    */
   touchedBy?(before: P['State'], after: P['State']): boolean;
-  /** @internal A test has added it to the system. */
-  readonly isOfTest?: true;
+  /** @internal Missing for one of a user's system. A built-in one has none of the mistakes that a run looks for. */
+  readonly origin?: 'built-in' | 'test';
   /** @internal Only `fuzz` reads the source of a user's check. */
   readonly syntax?: PropertySyntax;
   /** @internal For a property of a test, which has no judge of its own. `check` reads it with `world.recall`. */
   readonly memory?: Fold<P, unknown>;
-  /** @internal Peerscope itself defines it, so it has none of the mistakes that a run looks for. */
-  readonly isBuiltIn?: true;
   /** Only the result of an operation, or of one with these names, can violate it. Without such results it is undecided. */
   readonly aboutAnswers?: true | readonly string[];
   /** Why `check` has nothing to test, such as a setting that is off; else null. It is then undecided. */

@@ -12,11 +12,12 @@ export function markTested<System extends object>(system: System): System {
   return system;
 }
 
+/** For making a plan. A plan has the answer itself; see `planned-code.ts`. */
 export const isTested = (system: object) => tested.has(system);
 
 /** A user's code is strict in every kind of run, unless its scenario says `strict: false`. */
-export function isStrict(plan: { readonly system: object; readonly strict: boolean | undefined }): boolean {
-  return plan.strict ?? !isTested(plan.system);
+export function isStrict(plan: { readonly isTested: boolean; readonly strict: boolean | undefined }): boolean {
+  return plan.strict ?? !plan.isTested;
 }
 
 export const NOT_STRICT =

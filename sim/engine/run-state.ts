@@ -14,6 +14,11 @@ export const NO_OPERATION: OperationId = -1;
 export class RunState<P extends ProtocolTypes> {
   /** The validated scenario. Only its end and its expectations can change during the run. */
   plan: Plan<P>;
+  /**
+   * Whether a state may have changed although it is the same object. A user's code may change what
+   * freezing cannot protect, such as a typed array, or run with `strict: false`.
+   */
+  readonly mayChangeInPlace: boolean;
 
   // The clock and the events
 
@@ -93,6 +98,7 @@ export class RunState<P extends ProtocolTypes> {
 
   constructor(plan: Plan<P>) {
     this.plan = plan;
+    this.mayChangeInPlace = plan.code !== 'built-in' && !plan.isTested;
     this.workloadEndUs = plannedWorkloadEndUs(plan);
   }
 }

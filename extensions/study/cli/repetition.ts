@@ -9,7 +9,6 @@
 
 import type { EndSignal, Shell } from '../../../cli/shell/shell.ts';
 import { findCode } from '../../../loader/code.ts';
-import { runsUserCode } from '../../../sim/contract/modification.ts';
 import { Results } from '../results.ts';
 import { disagree, isAborted, PlanCache, type RunResult, type RunTask } from '../run.ts';
 import type { LoadedStudy } from './load.ts';
@@ -88,7 +87,7 @@ export async function runAndCheck(runs: Runs, texts: readonly string[], shell: S
 async function createUserCodeTest(texts: readonly string[], shell: Shell): Promise<(task: RunTask) => boolean> {
   const systems = await shell.systems();
   const plans = texts.map((text) => new PlanCache(text, systems));
-  return (task) => runsUserCode(plans[task.scenario ?? 0].planOf(task));
+  return (task) => plans[task.scenario ?? 0].planOf(task).code !== 'built-in';
 }
 
 async function repeatRuns(runs: readonly RunResult[], texts: readonly string[], workers: number, shell: Shell) {

@@ -7,8 +7,9 @@ import type { System } from '../system.ts';
 import { withoutHostRandom } from './host-random.ts';
 import type { RunKey } from './warning-log.ts';
 
-interface GuardedPlan {
+export interface GuardedPlan {
   readonly system: Pick<System, 'roles' | 'warningLog' | 'faultyParts'>;
+  readonly isTested: boolean;
   readonly strict: boolean | undefined;
 }
 

@@ -14,9 +14,9 @@ import { type Compared, listWrongKinds } from './selections.ts';
 
 export function findEmptyCheck(name: string, simulation: Simulation): MissingEvidence | null {
   const { system } = simulation.plan;
-  const { syntax, isOfTest } = system.properties[name];
+  const { syntax, origin } = system.properties[name];
   // A system's own properties serve many scenarios, each of which needs only a part of them. An added one serves this test.
-  const isAdded = isOfTest === true || system.isBuiltIn === true;
+  const isAdded = origin === 'test' || simulation.plan.code !== 'own';
   const { selections, calls, roles } = traceReads(name, simulation).reads;
   const compared: Compared = (field) => (isAdded && syntax?.listCompared(field, [...calls.values()])) || [];
   const paths = traceEmptyCheck(name, simulation);
@@ -65,8 +65,12 @@ function explainEmpty(
   run: Simulation,
 ): MissingEvidence | null {
   const { plan, world, history, judged } = run;
-  // In a user's system, `role` may change, and the judge's state may be a number, whose reads are not traced.
-  if (!plan.system.isBuiltIn && (paths.has('process.state') || (judged != null && !isWatched(judged)))) return null;
+  // Unless the system's fields are fixed, `role` may change, and the judge's state may be a number, whose reads are not traced.
+  if (
+    plan.system.optionalFields === undefined &&
+    (paths.has('process.state') || (judged != null && !isWatched(judged)))
+  )
+    return null;
   if (paths.has('unknown name'))
     return toMistake('no process has the name that it gives to world.named', 'Correct the name.');
   const areAbsent = (names: readonly string[], present: readonly unknown[]) =>

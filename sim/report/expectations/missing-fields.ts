@@ -26,6 +26,7 @@ const FIXED_OWNERS = ['world', 'process', 'record'];
 export function listMissingFields(name: string, simulation: Simulation): readonly MissingField[] {
   const { system } = simulation.plan;
   if (!isUsersProperty(name, system)) return [];
+  const hasFixedFields = system.optionalFields !== undefined;
   const { reads } = traceReads(name, simulation);
   const selected = reads.selections.map(({ operation }) => operation);
   return [...reads.missing].flatMap(([path, read]) => {
@@ -39,17 +40,17 @@ export function listMissingFields(name: string, simulation: Simulation): readonl
     const similar = nearest(field, known);
     const isMisspelt = similar !== null && isTypo(field, similar);
     // A deeper object of a user's code may be a table, and the fields of one with a `kind` depend on that.
-    const isFixed = /^(state|operation|outcome)/.test(owner) && system.isBuiltIn && !system.modification;
+    const isFixed = /^(state|operation|outcome)/.test(owner) && hasFixedFields && !system.modification;
     if (/[.[]/.test(owner))
       return isMisspelt || (isFixed && !('kind' in holder)) ? { path, meant: similar, isMistake: true } : [];
     const nested = findNested(field, holders);
-    const isMistake = FIXED_OWNERS.includes(owner) || system.isBuiltIn === true || isMisspelt || nested !== null;
+    const isMistake = FIXED_OWNERS.includes(owner) || hasFixedFields || isMisspelt || nested !== null;
     return { path, meant: nested ?? similar, isMistake };
   });
 }
 
 export function isUsersProperty(name: string, { properties }: System): boolean {
-  return Object.hasOwn(properties, name) && properties[name].isBuiltIn !== true;
+  return Object.hasOwn(properties, name) && properties[name].origin !== 'built-in';
 }
 
 /** @param selected the operations whose results the property selects. */

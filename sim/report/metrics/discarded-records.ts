@@ -9,7 +9,7 @@ export const READS_DISCARDED =
 
 export function readsDiscardedRecords(simulation: Simulation, kind: 'summary' | 'gauge'): boolean {
   const { ended, plan, contractViolation } = simulation;
-  if (ended.forgotten === 0 || contractViolation !== null || plan.system.isBuiltIn) return false;
+  if (ended.forgotten === 0 || contractViolation !== null || plan.code !== 'own') return false;
   let isRead = false;
   const readEnded = () => {
     isRead = true;

@@ -1,7 +1,6 @@
 // Runs the scenario of one case of a model-based test, and gives the test what it may look at.
 
 import { expect } from 'vitest';
-import { markTested } from '../../../sim/contract/strictness.ts';
 import { type ProtocolTypes, Simulation } from '../../../sim/index.ts';
 import { type Call, describeCall } from './calls.ts';
 import { listCovered } from './coverage.ts';
@@ -29,8 +28,7 @@ export function observeRun<P extends ProtocolTypes, J>(
   scenario: Scenario,
   seen: Set<string>,
 ): ObservedRun<P> {
-  // As in `protocols/registry.ts`: a built-in system runs without the checks of the boundary to a user's code.
-  const simulation = new Simulation(planFromObject(markTested(system), scenario), { gauges: false });
+  const simulation = new Simulation(planFromObject(system, scenario), { gauges: false });
   const initialSize = simulation.world.size;
   simulation.run();
   for (const name of listCovered(simulation, initialSize)) seen.add(name);

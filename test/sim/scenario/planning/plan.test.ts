@@ -20,6 +20,8 @@ import { name } from './selectors.ts';
 describe('the top of a scenario', () => {
   test('two lines are a scenario, in a quiet network', () => {
     expect(planned('')).toEqual({
+      code: 'own',
+      isTested: false,
       made: {
         defaults: [],
         unused: [],

@@ -1,7 +1,7 @@
 /** One step in the model: what it shares with the state before, and who is blamed if it throws. */
 
 import { describe, expect, test } from 'vitest';
-import { guardForPlan } from '../../../../sim/contract/boundary/system.ts';
+import { guardForPlan } from '../../../../sim/contract/planned-code.ts';
 import type { Plan, System } from '../../../../sim/index.ts';
 import { ScriptedRandom } from '../../../../sim/tools/model-check/choices.ts';
 import { compareTimers, StateBuilder } from '../../../../sim/tools/model-check/machine.ts';
