@@ -6,9 +6,7 @@
  */
 import { BitSet } from '../../base/bit-set.ts';
 import type { LocalCheck, LocalResults } from '../../contract/local-check.ts';
-import { runsUserCode } from '../../contract/modification.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
-import { isTested } from '../../contract/strictness.ts';
 import type { Engine } from '../engine.ts';
 import { EnginePart } from '../part.ts';
 import { isImmutable } from '../processes/freeze.ts';
@@ -27,8 +25,6 @@ export class LocalChecks<P extends ProtocolTypes> extends EnginePart<P> {
   /** Whether a fault or a restore has come since then. A check may read pauses and partitions. */
   private isDisturbed = false;
   private memberChanges = 0;
-  /** Such code may change what freezing cannot protect, or run with `strict: false`. */
-  private readonly mayChangeInPlace = runsUserCode(this.engine.plan) && !isTested(this.engine.plan.system);
 
   /** Undefined if the caller must check all processes itself. */
   follow(check: LocalCheck<P>): LocalResults | undefined {
@@ -50,7 +46,7 @@ export class LocalChecks<P extends ProtocolTypes> extends EnginePart<P> {
   }
 
   private isChangeable(state: P['State']): boolean {
-    return this.mayChangeInPlace && !isImmutable(state);
+    return this.engine.mayChangeInPlace && !isImmutable(state);
   }
 
   private catchUp(): void {

@@ -36,7 +36,7 @@ const MIN_STUCK_SHARE = 0.1;
  */
 export function describeStates(runner: CounterfactualRunner, subject: Subject): readonly Sentence[] {
   const { run, context } = runner;
-  const isTelling = (address: Address) => !run.plan.system.isBuiltIn || !run.world.alive(address);
+  const isTelling = (address: Address) => !run.plan.system.explainsItself || !run.world.alive(address);
   const others = runner.isSmall ? indices(run.world.size).filter(isTelling) : [];
   const readState = (address: Address) =>
     run.world.alive(address) ? selectFields(run.world.process(address).state, runner, subject) : null;
@@ -58,11 +58,11 @@ export function describeStates(runner: CounterfactualRunner, subject: Subject): 
   });
 }
 
-/** The five systems list their main fields first, and then their tables and their bookkeeping. */
+/** A system with `explainsItself` lists its main fields first, and then its tables and its bookkeeping. */
 function selectFields(state: unknown, { context, plan }: CounterfactualRunner, { readFields, item }: Subject) {
   const entries = Object.entries(tracedFields(state, context));
   const end = entries.findIndex(([, value], index) => index > 0 && formatFlow(value).length > MAX_FIELD_CHARACTERS);
-  if (!plan.system.isBuiltIn || end < 0) return entries;
+  if (!plan.system.explainsItself || end < 0) return entries;
   return entries.filter(([field, value], index) => index < end || readFields.has(field) || mentions(value, item));
 }
 

@@ -3,7 +3,7 @@
 import { capitalize } from '../../base/format.ts';
 import { UNSERVED } from '../../contract/engine-verdicts.ts';
 import { listSettlingMetrics } from '../../contract/metric-table.ts';
-import { isModified, MODIFIED } from '../../contract/modification.ts';
+import { MODIFIED } from '../../contract/modification.ts';
 import { isBuiltInProperty, propertiesOf } from '../../contract/progress.ts';
 import { evaluateExpectations } from '../../report/expectations/assess.ts';
 import type { ExpectationResult } from '../../report/expectations/result.ts';
@@ -107,7 +107,7 @@ function prepareControls(
 export function listLikelyFixes({ expectation, examples, unserved }: FailedExpectation, plan: Plan): readonly Trait[] {
   const verdicts = examples.flatMap(({ example }) => example?.record.judgement?.verdict ?? []);
   const symptoms = [...(unserved.length > 0 ? [UNSERVED] : []), expectation.subject.name, ...verdicts];
-  const undo: readonly Trait[] = isModified(plan) ? [[MODIFIED, false]] : [];
+  const undo: readonly Trait[] = plan.code === 'modified' ? [[MODIFIED, false]] : [];
   return [...new Map([...undo, ...symptoms.flatMap((symptom) => listDeclaredFixes(plan, symptom))])];
 }
 
