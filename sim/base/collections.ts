@@ -67,15 +67,15 @@ export function firstIndex(end: number, isReached: (index: number) => boolean): 
   return low;
 }
 
-/** Memoizes a function by the identity of its argument. */
+/** Wraps work that is done only once for each argument, by its identity, such as a sample that metrics share. */
 export function memoize<Key extends object, T>(make: (key: Key) => T): (key: Key) => T {
   const known = new WeakMap<Key, T>();
   return (key) => {
     let result = known.get(key);
-    if (result === undefined) {
+    if (result === undefined && !known.has(key)) {
       result = make(key);
       known.set(key, result);
     }
-    return result;
+    return result as T;
   };
 }

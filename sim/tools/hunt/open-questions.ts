@@ -68,11 +68,12 @@ function askExpectation(
   const missing = findMissingPropertyEvidence(subject.name, simulation, operations);
   const needsOperations = !hasDefaults && !isImplicit(expectation, simulation.plan);
   const isDecided = missing === null || (missing.cause === 'no operation' && !needsOperations);
-  const open = isDecided
-    ? null
-    : { text: `"${text}": ${formatMissingEvidence(missing)}`, cause: 'no evidence' as const };
+  const open = isDecided ? null : toOpen(`"${text}"`, missing);
   return [{ key, open }, ...ofTimeLimit, ...askMistakes(expectation, simulation)];
 }
+
+const toOpen = (subject: string, missing: MissingEvidence) =>
+  ({ text: `${subject}: ${formatMissingEvidence(missing)}`, cause: 'no evidence' }) as const;
 
 /** Variations move the deadlines, so the text is no key. A property may have several deadlines. */
 function nameExpectation(expectation: Expectation, { expect }: Plan): string {
@@ -90,14 +91,11 @@ function askMistakes({ subject: { name }, text }: Expectation, simulation: Simul
   const wasFalse = simulation.monitors.some((each) => each.name === name && each.firstViolation !== null);
   const mistakes = wasFalse ? [] : listMissingFields(name, simulation).filter(({ isMistake }) => isMistake);
   const dropped = findDroppedVerdict(name, simulation);
-  const toOpen = (missing: MissingEvidence) => ({
-    text: `"${text}": ${formatMissingEvidence(missing)}`,
-    cause: 'no evidence' as const,
-  });
+  const ask = (key: string, missing: MissingEvidence) => ({ key, open: toOpen(`"${text}"`, missing) });
   return [
     ...[...traceReads(name, simulation).reads.paths].map((path) => ({ key: `${name} reads ${path}`, open: null })),
-    ...mistakes.map((field) => ({ key: `${name} reads ${field.path}`, open: toOpen(describeMistakenField(field)) })),
-    ...(dropped === null ? [] : [{ key: `${name} drops a verdict`, open: toOpen(dropped) }]),
+    ...mistakes.map((field) => ask(`${name} reads ${field.path}`, describeMistakenField(field))),
+    ...(dropped === null ? [] : [ask(`${name} drops a verdict`, dropped)]),
   ];
 }
 
@@ -105,9 +103,6 @@ function askMistakes({ subject: { name }, text }: Expectation, simulation: Simul
 function askEntries(simulation: Simulation, operations: readonly OperationsReport[]): readonly Question[] {
   return listEntryOutcomes(simulation, operations).map(({ kind, hasChanged, missing }) => ({
     key: `entry ${kind}`,
-    open:
-      hasChanged || missing === null
-        ? null
-        : { text: `what "${kind}" does: ${formatMissingEvidence(missing)}`, cause: 'no evidence' },
+    open: hasChanged || missing === null ? null : toOpen(`what "${kind}" does`, missing),
   }));
 }

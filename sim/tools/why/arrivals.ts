@@ -25,8 +25,9 @@ export interface LateMessage {
 
 /** A message is late if it takes this many times the median of its link, or if it is overtaken. */
 const LATE_FACTOR = 3;
-/** With fewer packets, a link is compared with all links. */
+/** The median of fewer packets says little, so such a link is compared with all links. */
 const MIN_SAMPLES = 4;
+/** Each late message costs several replays, and a lossy network has hundreds. */
 const MAX_TRIED = 8;
 
 export function findDuplicates({ draws, steps }: CounterfactualRunner): readonly Duplicate[] {
@@ -78,13 +79,8 @@ function* isNecessary({ packet, onTimeUs }: LateMessage, runner: CounterfactualR
 function findLateMessages(runner: CounterfactualRunner, receivers: readonly Address[]): LateMessage[] {
   const arrivalOf = indexArrivals(runner.steps);
   const sent = runner.draws.packets.filter(({ delayUs, message }) => delayUs !== null && message !== null);
-  const links = new Map<string, RecordedPacket[]>();
-  for (const packet of sent.filter(({ to }) => receivers.includes(to))) {
-    const link = `${packet.from} ${packet.to}`;
-    const packets = links.get(link) ?? [];
-    packets.push(packet);
-    links.set(link, packets);
-  }
+  const received = sent.filter(({ to }) => receivers.includes(to));
+  const links = Map.groupBy(received, ({ from, to }) => `${from} ${to}`);
   const overallUs = medianDelayUs(sent);
   return [...links.values()].flatMap((packets) => {
     const usualUs = packets.length < MIN_SAMPLES ? overallUs : medianDelayUs(packets);

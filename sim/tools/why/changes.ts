@@ -4,6 +4,7 @@ import { formatFlow, formatFlowWithin } from '../../base/flow-style.ts';
 import { counted } from '../../base/format.ts';
 import { type TextContext, tracedState } from '../../steps/text.ts';
 import { findDifferences } from '../compare/differences.ts';
+import { MAX_PARTS } from './sizes.ts';
 
 export interface FieldChange {
   readonly field: string;
@@ -14,12 +15,12 @@ export interface FieldChange {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Two values are shown in full if they have at most this many characters together. */
+/** A change fits on one line if its two values have at most this many characters together. */
 const MAX_PAIR = 48;
+/** The characters of one value. Of a longer one, the reader needs only enough to recognize it. */
 const MAX_VALUE = 56;
+/** A disk gets more, since what it lacks often explains a failure after a restart. */
 const MAX_DISK = 120;
-/** Of the fields inside a large object. */
-const MAX_NESTED = 4;
 
 /** The part of a state that the system wants to show. */
 export function tracedFields(state: unknown, context: TextContext): Fields {
@@ -49,9 +50,9 @@ export function formatChange({ field, before, after }: FieldChange): string {
 function formatNested(parent: string, before: object, after: object): string {
   const nested = findFieldChanges(before as Fields, after as Fields);
   const texts = nested
-    .slice(0, MAX_NESTED)
+    .slice(0, MAX_PARTS)
     .map((change) => formatChange({ ...change, field: `${parent}.${change.field}` }));
-  return [...texts, ...(nested.length > MAX_NESTED ? ['…'] : [])].join('; ');
+  return [...texts, ...(nested.length > MAX_PARTS ? ['…'] : [])].join('; ');
 }
 
 /** An empty slot, as in a finger table, is no entry. */

@@ -13,6 +13,7 @@ import { mentions } from './item.ts';
 import { kindOf, type Pattern } from './patterns.ts';
 import { type ExplainedStep, processesOf, type Sentence } from './question.ts';
 import { sentence } from './sentences.ts';
+import { MAX_DETAIL_CHARACTERS, MAX_PARTS } from './sizes.ts';
 import type { Subject } from './step-details.ts';
 
 /** The time before a deadline in which no state changes, or no field that the property reads. */
@@ -22,11 +23,8 @@ export interface Standstill {
   readonly loop: ReadonlyMap<ExplainedStep, number>;
 }
 
-const MAX_LOOP_STEPS = 4;
-const MAX_STATES = 4;
+/** A state takes at most two lines, since several are shown. */
 const MAX_STATE_CHARACTERS = 140;
-/** Of a list or table that is too long for that. */
-const MAX_FIELD_CHARACTERS = 60;
 /** Any system stands still for a moment. So a shorter part of the time before the deadline gets no sentence. */
 const MIN_STUCK_SHARE = 0.1;
 
@@ -41,7 +39,7 @@ export function describeStates(runner: CounterfactualRunner, subject: Subject): 
   const readState = (address: Address) =>
     run.world.alive(address) ? selectFields(run.world.process(address).state, runner, subject) : null;
   const all = [...new Set([...subject.processes, ...others])].filter((each) => readState(each)?.length !== 0);
-  const groups = [...Map.groupBy(all, (address) => formatFlow(readState(address))).values()].slice(0, MAX_STATES);
+  const groups = [...Map.groupBy(all, (address) => formatFlow(readState(address))).values()].slice(0, MAX_PARTS);
   const describe = (address: Address) => {
     const fields = readState(address);
     if (fields === null) return 'not running';
@@ -61,7 +59,7 @@ export function describeStates(runner: CounterfactualRunner, subject: Subject): 
 /** A system with `explainsItself` lists its main fields first, and then its tables and its bookkeeping. */
 function selectFields(state: unknown, { context, plan }: CounterfactualRunner, { readFields, item }: Subject) {
   const entries = Object.entries(tracedFields(state, context));
-  const end = entries.findIndex(([, value], index) => index > 0 && formatFlow(value).length > MAX_FIELD_CHARACTERS);
+  const end = entries.findIndex(([, value], index) => index > 0 && formatFlow(value).length > MAX_DETAIL_CHARACTERS);
   if (!plan.system.explainsItself || end < 0) return entries;
   return entries.filter(([field, value], index) => index < end || readFields.has(field) || mentions(value, item));
 }
@@ -69,7 +67,7 @@ function selectFields(state: unknown, { context, plan }: CounterfactualRunner, {
 /** The fields that the property reads come first. Of a large field, only the entries with the item. */
 function formatState(fields: readonly [string, unknown][], { readFields, item }: Subject): string {
   const narrow = (value: unknown): unknown => {
-    if (formatFlow(value).length <= MAX_FIELD_CHARACTERS || !mentions(value, item)) return value;
+    if (formatFlow(value).length <= MAX_DETAIL_CHARACTERS || !mentions(value, item)) return value;
     if (Array.isArray(value)) return [...value.filter((each) => mentions(each, item)), '...'];
     const entries = Object.entries(value as object).filter(([key, each]) => mentions({ [key]: each }, item));
     return typeof value === 'object' ? Object.fromEntries([...entries, ['...', '...']]) : value;
@@ -124,7 +122,7 @@ function findLoop(patterns: readonly Pattern[], fromUs: number, processes: reado
     .reverse()
     .map((steps) => steps.filter(({ step }) => step.event.timeUs > fromUs))
     .filter(({ length }) => length > 1);
-  return new Map(repeated.slice(0, MAX_LOOP_STEPS).map((steps) => [steps[0], steps.length]));
+  return new Map(repeated.slice(0, MAX_PARTS).map((steps) => [steps[0], steps.length]));
 }
 
 function messageOf(fact: Fact): unknown {

@@ -25,35 +25,48 @@ import type { Trait } from './setup.ts';
 const MAX_EXAMPLES = 32;
 
 /** It has all that it needs of the run, which may then move on. */
-export interface FailedExpectation extends Failed {
+export class FailedExpectation implements Failed {
   readonly expectation: Expectation;
+  readonly measured: number | null;
   readonly runner: ControlRunner;
   readonly controls: Controls;
-  /** For a question about the run: the expectation's value, and the meaning of its subject. */
-  readonly finding: readonly Sentence[];
-  readonly unserved: readonly Sentence[];
-  /** For a question about the run: one from the start, and one from the time of each of the first faults. */
-  examples: readonly { readonly fromUs: number; readonly example: Example | null }[];
   /** Says when the property becomes true; null if that is not known. */
-  recovery: Sentence | null;
+  recovery: Sentence | null = null;
   /** For a question about a property: what is wrong with it at the end of the run. */
-  readonly finalViolation?: string | undefined;
+  finalViolation: string | undefined;
+
+  // Only for a question about the run:
+  outcome: string | null = null;
+  /** The expectation's value, and the meaning of its subject. */
+  finding: readonly Sentence[] = [];
+  unserved: readonly Sentence[] = [];
+  /** One from the start, and one from the time of each of the first faults. */
+  examples: readonly { readonly fromUs: number; readonly example: Example | null }[] = [];
+
+  constructor(expectation: Expectation, results: readonly ExpectationResult[], run: Simulation, hasTime: HasTime) {
+    const result = results[run.plan.expect.indexOf(expectation)];
+    this.expectation = expectation;
+    this.measured = expectation.subject.kind === 'metric' ? (result?.measured ?? null) : null;
+    this.runner = new ControlRunner(run, expectation, results, hasTime);
+    this.controls = new Controls(this.runner, this.measured === null ? null : result.margin);
+  }
 }
 
 /** For a question about one event. A wrong result belongs first to the property that it violated. */
 export function findFailedExpectation(question: WhyQuestion, run: Simulation, hasTime: HasTime) {
   const { plan } = run;
   const results = evaluateExpectations(run);
-  const failed = plan.expect.filter((_, index) => results[index].result === 'failed');
+  const failing = plan.expect.filter((_, index) => results[index].result === 'failed');
   const isViolatedByIt = (each: Expectation) =>
     question.kind === 'answer' && results[plan.expect.indexOf(each)].firstViolatedUs === question.us;
-  const expectation = failed.find(isViolatedByIt) ?? failed.find((each) => isConcerned(each, question, plan));
+  const expectation = failing.find(isViolatedByIt) ?? failing.find((each) => isConcerned(each, question, plan));
   if (expectation === undefined) return null;
-  const prepared = prepareControls(expectation, results, run, hasTime);
-  if (question.kind !== 'property') return prepared;
-  const recovery = describeRecovery(expectation, question.us, run);
+  const failed = new FailedExpectation(expectation, results, run, hasTime);
+  if (question.kind !== 'property') return failed;
+  failed.recovery = describeRecovery(expectation, question.us, run);
   const property = plan.system.properties[question.name];
-  return { ...prepared, recovery, finalViolation: property && run.checkNow(property)?.message };
+  failed.finalViolation = property && run.checkNow(property)?.message;
+  return failed;
 }
 
 export function isConcerned({ subject }: Expectation, question: WhyQuestion, { system }: Plan): boolean {
@@ -67,40 +80,19 @@ export function readFailedExpectation({ expectation, outcome }: RunQuestion, run
   const { expect, system } = run.plan;
   const results = evaluateExpectations(run);
   const result: ExpectationResult | undefined = results[expect.indexOf(expectation)];
-  const prepared = prepareControls(expectation, results, run, hasTime);
+  const failed = new FailedExpectation(expectation, results, run, hasTime);
+  failed.outcome = outcome;
   const { name } = expectation.subject;
   const settling = listSettlingMetrics(system).find((each) => each.name === name);
   const meaning = (propertiesOf(system)[name] ?? system.metrics[name] ?? settling)?.description;
-  const finding = result ? [capitalize(result.finding), meaning ?? []].flat().map((text) => sentence(text)) : [];
-  const faults = prepared.controls.entries.filter((entry) => entry.kind === 'disturbance');
+  if (result) failed.finding = [capitalize(result.finding), meaning ?? []].flat().map((text) => sentence(text));
+  failed.unserved = unservedSentences(expectation, run);
+  const faults = failed.controls.entries.filter((entry) => entry.kind === 'disturbance');
   const timesUs = [...new Set([0, ...faults.map(startUsOf)])].sort((one, other) => one - other);
-  const examples = timesUs
+  failed.examples = timesUs
     .slice(0, MAX_EXAMPLES)
     .map((fromUs) => ({ fromUs, example: findExample(expectation, result?.measured ?? Infinity, run, fromUs) }));
-  return { ...prepared, outcome, finding, unserved: unservedSentences(expectation, run), examples };
-}
-
-function prepareControls(
-  expectation: Expectation,
-  results: readonly ExpectationResult[],
-  run: Simulation,
-  hasTime: HasTime,
-): FailedExpectation {
-  const result: ExpectationResult | undefined = results[run.plan.expect.indexOf(expectation)];
-  const measured = expectation.subject.kind === 'metric' ? (result?.measured ?? null) : null;
-  const runner = new ControlRunner(run, expectation, results, hasTime);
-  const controls = new Controls(runner, measured === null ? null : result.margin);
-  return {
-    expectation,
-    runner,
-    controls,
-    measured,
-    outcome: null,
-    finding: [],
-    unserved: [],
-    examples: [],
-    recovery: null,
-  };
+  return failed;
 }
 
 /** The traits whose bugs are known to have the symptoms of this failure. */

@@ -24,7 +24,7 @@ export interface UnfoldedLine extends TraceLine {
 
 /** A trace with more steps is mostly a periodic exchange, so it shows equal steps only twice. */
 const MAX_UNFOLDED = 30;
-/** So many steps in a row keep their lines, if their numbers differ. */
+/** So many similar steps keep their lines, since their summary would be no shorter. */
 const MAX_SIMILAR = 2;
 
 export function foldLines(lines: readonly UnfoldedLine[]): readonly TraceLine[] {

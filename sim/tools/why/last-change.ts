@@ -2,12 +2,11 @@
  * Finds the step that last changed what a property reads in the state of a process, at any depth. In
  * a protocol of layers, each step changes some layer, so the fields at the top tell nothing.
  */
-import { findProperty } from '../../contract/progress.ts';
 import type { Address } from '../../contract/protocol-types.ts';
-import type { ProcessView, World } from '../../contract/world.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { Pausable } from './question.ts';
+import { checkAgain } from './read-fields.ts';
 import type { Transition } from './state-history.ts';
 
 /** What a check has read of one value. */
@@ -26,30 +25,14 @@ const isContainer = (value: unknown): value is Container =>
   (typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype);
 
 /** Checks the property once more. @returns what it has read of each of these processes. */
-export function findReads(
-  name: string,
-  processes: readonly Address[],
-  { plan, world, judged }: Simulation,
-): ReadonlyMap<Address, Reads> {
-  const property = findProperty(plan.system, name);
-  // A check of the history reads no states, and may take long.
-  if (property === undefined || property.aboutAnswers !== undefined) return new Map();
+export function findReads(name: string, processes: readonly Address[], run: Simulation): ReadonlyMap<Address, Reads> {
   const reads = new Map(processes.map((address) => [address, createReads()]));
-  const watch = (process: ProcessView) => {
+  checkAgain(name, run, (process) => {
     const own = reads.get(process.address);
     // A state that is a number or a text has no parts.
-    return own && isContainer(process.state)
-      ? Object.create(process, { state: { value: record(process.state, own) } })
-      : process;
-  };
-  const watched: World = Object.create(world, {
-    process: { value: (address: Address) => watch(world.process(address)) },
+    if (own === undefined || !isContainer(process.state)) return process;
+    return Object.create(process, { state: { value: record(process.state, own) } });
   });
-  try {
-    property.check(watched, judged);
-  } catch {
-    // The check may depend on the identity of a state. What it has read so far is still of use.
-  }
   return new Map([...reads].filter(([, { fields, hasKeys }]) => fields.size > 0 || hasKeys));
 }
 

@@ -11,17 +11,16 @@ import { Stream } from '../../random/stream.ts';
 import type { RunStep } from '../../steps/recorder.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { ExplainedStep } from './question.ts';
+import { MAX_ALIKE, MAX_PARTS } from './sizes.ts';
 
-/** The last steps of the chain, the origins of each, and the earlier states that are tried for each. */
-const MAX_LINKS = 4;
-const MAX_PER_LINK = 3;
+/** The earlier states that are tried for each step of the chain. Each costs two calls of the handler. */
 const MAX_STATES = 1000;
 
 /** A save or a timer may differ with any part of the state. */
 const OUTPUTS: ReadonlySet<Effect['kind']> = new Set(['send', 'multicast', 'request', 'reply', 'complete']);
 
 export function findOrigins(chain: readonly ExplainedStep[], runner: CounterfactualRunner): readonly RunStep[] {
-  return chain.slice(-MAX_LINKS).flatMap((link) => findOriginsOfStep(link, runner));
+  return chain.slice(-MAX_PARTS).flatMap((link) => findOriginsOfStep(link, runner));
 }
 
 function findOriginsOfStep({ step, fact }: ExplainedStep, { plan, history, context }: CounterfactualRunner) {
@@ -44,6 +43,6 @@ function findOriginsOfStep({ step, fact }: ExplainedStep, { plan, history, conte
     .filter((each) => each.step.event.number < step.event.number)
     .slice(-MAX_STATES)
     .filter(({ before, after }) => outputsIn(before) !== outputsIn(after))
-    .slice(-MAX_PER_LINK)
+    .slice(-MAX_ALIKE)
     .map((each) => each.step);
 }

@@ -27,6 +27,7 @@ interface FailedRun {
  * makes a run pass as often as fail, so it rarely gets through.
  */
 const SCORE = { failsOnlyWith: 2, failsAnyway: -1, failsOnlyWithout: -6, confirms: 10, refutes: -6 };
+/** An entry that does harm with only a few seeds needs further rounds. Each ends with a test of the gains. */
 const SEEDS_PER_ROUND = 16;
 const MAX_ROUNDS = 3;
 /** Further rounds may take the pairs to this many events: half of the default budget of `why`. */

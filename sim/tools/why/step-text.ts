@@ -3,9 +3,9 @@
 import { factText, nameOf, type TextContext } from '../../steps/text.ts';
 import { type ExplainedStep, processesOf } from './question.ts';
 
-/** A fault that affects more processes is shown without their names. */
+/** More names would hide the rest of a line, so a fault that affects more processes is shown without them. */
 export const MAX_NAMED = 8;
-
+/** A message may carry a whole table. Its line then keeps its beginning, and `KEPT_END` characters of its end. */
 const MAX_CHARACTERS = 200;
 const KEPT_END = 50;
 

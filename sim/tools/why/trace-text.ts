@@ -29,14 +29,10 @@ export function formatSteps(steps: readonly StepText[]): readonly string[] {
   return toTraceRows(steps).map(({ prefix, text }) => prefix + text);
 }
 
+type Titled = { readonly steps: readonly Pick<StepText, 'isFaulty'>[]; readonly isFailure?: boolean };
+
 /** The steps that led to a correct result, or to a message, are no counterexample. */
-export function traceTitle({
-  steps,
-  isFailure,
-}: {
-  readonly steps: readonly Pick<StepText, 'isFaulty'>[];
-  readonly isFailure?: boolean;
-}): string {
+export function traceTitle({ steps, isFailure }: Titled): string {
   if (isFailure === false) return 'Causal trace';
   return steps.some(({ isFaulty }) => isFaulty)
     ? `Counterexample (${FAULTY_MARKER}marks the faulty step)`

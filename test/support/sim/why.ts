@@ -13,7 +13,7 @@ import type { Failure } from '../../../sim/tools/runs/failure.ts';
 import { eventBudget, type HasTime } from '../../../sim/tools/runs/time-limit.ts';
 import { findTraceSteps, toCausalTrace, toStepTexts } from '../../../sim/tools/why/causal-trace.ts';
 import { explain } from '../../../sim/tools/why/explain.ts';
-import { runToCompletion, type WhyQuestion } from '../../../sim/tools/why/question.ts';
+import type { WhyQuestion } from '../../../sim/tools/why/question.ts';
 import { formatSteps } from '../../../sim/tools/why/trace-text.ts';
 
 const own = [kademlia, lock, ping, register] as unknown as System[];
@@ -45,4 +45,4 @@ export function traceLines(plan: Plan, failure: Failure, hasTime: HasTime = () =
 }
 
 export const explained = (plan: Plan, question: WhyQuestion, events = 1_000_000) =>
-  runToCompletion(explain(plan, question, eventBudget(events)));
+  explain(plan, question, eventBudget(events));

@@ -1,10 +1,11 @@
 /** A missed deadline in a system whose fix is not known. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { Simulation } from '../../../../sim/index.ts';
 import { planFromRaw, runPlan } from '../../../../sim/tools/runs/run.ts';
-import { explain } from '../../../../sim/tools/why/explain.ts';
 import { failureQuestion } from '../../../../sim/tools/why/question.ts';
 import { formatSteps } from '../../../../sim/tools/why/trace-text.ts';
+import { why } from '../../../../sim/tools/why/why.ts';
 import { plainOf } from '../../../support/cli/commands.ts';
 import { explained } from '../../../support/sim/why.ts';
 import { chain } from './chain.ts';
@@ -70,7 +71,9 @@ test('a message names the line that sent it', () => {
 });
 
 test('there is no counterexample while the search runs', () => {
-  const early = [...explain(...failingRun(), () => true)].flatMap((each) => each ?? []);
+  const [plan, question] = failingRun();
+  const given = [...why({ question, run: new Simulation(plan) }, () => [])].flatMap((each) => each ?? []);
+  const early = given.filter(({ awaitsCause }) => awaitsCause);
   expect(early.length).toBeGreaterThan(0);
   expect(early.flatMap((each) => each.steps)).toEqual([]);
 });
