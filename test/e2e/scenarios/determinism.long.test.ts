@@ -27,8 +27,8 @@ describe('the same run each time', () => {
       lockstep.play(STEPS);
       expect(lockstep.diverged).toBe(false);
       expect(lockstep.agreed).toEqual(lockstep.left.simulation.events);
-      const { events, nowUs: us, fingerprint } = lockstep.left.simulation;
-      expect(firstDifference({ events, us, fingerprint, trail: lockstep.checksums }, await elsewhere)).toBeNull();
+      const { events, fingerprint } = lockstep.left.simulation;
+      expect(firstDifference({ events, fingerprint, trail: lockstep.checksums }, await elsewhere)).toBeNull();
     }
   });
 });

@@ -1,9 +1,9 @@
 import { passOn, type Step, startOf, stepOf } from '../../../sim/contract/context.ts';
-import type { Effect, System } from '../../../sim/protocol.ts';
+import type { Effect, ProtocolTypes, System } from '../../../sim/protocol.ts';
 
 /** The system as after an edit of its code, which changes each new state or the effects of each step. */
 export function editSystem(system: System, { state = (same) => same, effects = (same) => same }): System {
-  const apply = (step: Step, ctx) => {
+  const apply = (step: Step<ProtocolTypes>, ctx) => {
     passOn(effects(step.effects), ctx);
     return state(step.state);
   };

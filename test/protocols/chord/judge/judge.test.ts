@@ -35,7 +35,7 @@ describe('the judge remembers', () => {
         .sort((a, b) => a - b),
     ).toEqual([5, 9, 30, 50]);
     expect(storedFiles(judged), 'properties ask after most events').toBe(storedFiles(judged));
-    expect([5, 9, 10].map((key) => isStored(judged, file(key), world))).toEqual([true, true, false]);
+    expect([5, 9, 10].map((key) => isStored(judged, file(key)))).toEqual([true, true, false]);
   });
 
   test('the last file of each key and of each name', () => {

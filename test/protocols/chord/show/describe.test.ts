@@ -85,6 +85,8 @@ const messages: Samples<Message> = {
   noFile: [{}],
   elsewhere: [{ peer: a }],
   missing: files.map((each) => ({ ...each, keep: true })),
+  isLeaving: [{ successors: [b, c] }],
+  size: [{ bytes: 1000 }],
 };
 
 const timers: Samples<Timer> = {
@@ -93,7 +95,7 @@ const timers: Samples<Timer> = {
   checkPredecessor: [{}],
   pingSuccessor: [{}],
   repair: [{}],
-  publish: [{ index: 2 }],
+  publish: [{ file: song }],
   join: [{ attempt: 0 }],
   reunite: [{ silent: a, attempt: 1 }],
   lookupTimeout: [{ lookup: 5 }],
@@ -115,6 +117,7 @@ const operations: Samples<Operation> = {
   repair: [{}],
   rectify: [{ peer: b }],
   fixFinger: [{ index: 3 }],
+  fingerChanges: [{ changes: [] }],
 };
 
 const straight: Route = { key: 7, path: [], hops: 1, timeouts: 0, deadAnswers: 0 };
@@ -151,6 +154,8 @@ const outcomes: Samples<Outcome> = {
     { files: [], shared: [], downloaded: [] },
     { files: many, shared: [song], downloaded: [film] },
   ],
+  diskFull: [{ name: 'song' }],
+  fingerChanges: [{ changes: [] }],
 };
 
 const notes: Samples<Note> = {
@@ -167,6 +172,9 @@ const notes: Samples<Note> = {
   stored: [{ file: song, at: b, holders: 2 }],
   tookKeys: [{ from: b, files: 1 }],
   droppedKeys: [{ files: 2 }],
+  listExhausted: [{ finger: b }],
+  rejoined: [{}],
+  reuniting: [{ through: b }],
 };
 
 const state: PeerState = {

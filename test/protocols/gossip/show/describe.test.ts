@@ -53,6 +53,7 @@ const messages: Samples<GossipMessage> = {
   written: [{}],
   diskFull: [{}],
   share: [{ sum: 2.5, weight: 0.125 }],
+  joined: [{}],
 };
 
 const timers: Samples<GossipTimer> = {
@@ -63,6 +64,7 @@ const timers: Samples<GossipTimer> = {
   cycle: [{}],
   share: [{}],
   suspect: [{}],
+  announce: [{}],
 };
 
 const operations: Samples<GossipOperation> = {
@@ -102,6 +104,7 @@ const outcomes: Samples<GossipOutcome> = {
   estimate: [{ mean: 4.5 }, { mean: 1 / 3 }],
   noQuorum: [{}],
   stepped: [{}],
+  diskFull: [{}],
 };
 
 const entry = { origin: 1, metadata: full, bornAtUs: SECOND, adoptedAtUs: 2 * SECOND, heardAtUs: 3 * SECOND };

@@ -118,6 +118,9 @@ const messages: Samples<Message> = {
     { configuration, granted: true },
     { configuration, granted: false },
   ],
+  diskFull: [{}],
+  poll: [{ ticket: 't1' }],
+  working: [{ ticket: 't1' }],
 };
 
 const end = { retries: 0, by: 3 };
@@ -154,6 +157,7 @@ const timers: Samples<NewsTypes['Timer']> = {
   execute: [{}],
   heartbeat: [{}],
   takeover: [{}],
+  progress: [{ id: 1 }],
 };
 
 const notes: Samples<Note> = {
@@ -166,6 +170,7 @@ const notes: Samples<Note> = {
   expelledStandby: [{ epoch: 2 }],
   admittedStandby: [{ epoch: 2 }],
   deposed: [{ epoch: 2 }],
+  committed: [{ entry: 5 }],
 };
 
 const replication = {

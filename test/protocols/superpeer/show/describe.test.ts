@@ -66,6 +66,8 @@ const messages: Samples<Message> = {
   stored: [{ version: 1, resources: ['film', 'song'] }],
   file: [{ name: 'song', bytes: 1000 }],
   noSuchFile: [{}],
+  available: [{}],
+  probe: [{}],
 };
 
 const timers: Samples<SuperpeerTypes['Timer']> = {
@@ -75,6 +77,7 @@ const timers: Samples<SuperpeerTypes['Timer']> = {
   ping: [{}],
   pingPeers: [{}],
   searchDeadline: [{ search: 4 }],
+  pollUpload: [{ pending: { operation: 1, name: 'song', superpeer: 0 } }],
 };
 
 const operations: Samples<SuperpeerOperation> = {

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { Problems } from '../../../../sim/scenario/errors/problem.ts';
 import { parseFactor } from '../../../../sim/scenario/vary/factors.ts';
 
-const factorFor = (written: unknown) => parseFactor('a', written, { kind: 'random', cells: 1 }, new Problems('a.yaml'));
+const factorFor = (written: unknown) => parseFactor('a', written, { kind: 'random' }, new Problems('a.yaml'));
 
 describe('a factor', () => {
   test.each([

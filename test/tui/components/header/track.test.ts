@@ -31,7 +31,7 @@ test('a recovery within the cell of its fault is marked beside it', () => {
 test('a fault and a bookmark in one cell show as the fault', () => {
   const { press, session, screen } = open('healthEvery: 8s');
   press(...at('10.01s'));
-  session.act({ kind: 'bookmark', text: 'Here' });
+  session.act({ kind: 'bookmark', title: 'Here' });
   press(...at('30s'));
   expect(screen().split('\n')[1].match(/[▾⚑]/g)).toEqual(['▾']);
 });
