@@ -1,9 +1,9 @@
 /** The ready-made property of each process and of those that it reads. */
-import { findFailing, type LocalCheck } from './local-check.ts';
+import { findFailing } from './local-check.ts';
 import { describeProblem, type Problem } from './problem.ts';
 import type { Property } from './property.ts';
 import type { ProtocolTypes } from './protocol-types.ts';
-import type { ProcessView, World } from './world.ts';
+import type { LocalCheck, ProcessView, World } from './world.ts';
 
 /**
  * A property that each live process must have, and that a run checks again only where a state has changed.

@@ -5,7 +5,7 @@ import { describe, expect, it, test } from 'vitest';
 import { Player } from '../../../player/playback/player.ts';
 import { TRUNK } from '../../../player/playback/timeline.ts';
 import { type Plan, Simulation } from '../../../sim/index.ts';
-import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
+import type { PlanParts } from '../../../sim/scenario/plan-parts.ts';
 import { observableState } from '../../support/engine/observable-state.ts';
 import { anyParts, randomPlan } from '../../support/engine/random-plans.ts';
 import { runs } from '../../support/long.ts';

@@ -3,7 +3,7 @@ import type { JudgeState } from '../../../protocols/chord/judge/state.ts';
 import type { PeerState } from '../../../protocols/chord/state.ts';
 import type { ChordTypes } from '../../../protocols/chord/types.ts';
 import { type Action, type OperationRecord, planOf, SECOND, Simulation } from '../../../sim/index.ts';
-import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
+import type { PlanParts } from '../../../sim/scenario/plan-parts.ts';
 import { checkRest } from '../../support/rest.ts';
 
 /** Everything takes no time, so that a query and its update are done before the next step of a script. */

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ProcessRecord } from '../../../sim/engine/processes/process-record.ts';
 import { type Action, type Checkpoint, type NetworkPlan, planOf, Simulation, type World } from '../../../sim/index.ts';
-import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
+import type { PlanParts } from '../../../sim/scenario/plan-parts.ts';
 import { observableState } from '../../support/engine/observable-state.ts';
 import { anyAction, anyParts, randomPlan } from '../../support/engine/random-plans.ts';
 import { constant, does, fault, joins, MS, planFor, S, withProperty } from '../../support/engine/scripted-runs.ts';

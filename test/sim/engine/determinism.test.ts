@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { markTested } from '../../../sim/contract/strictness.ts';
 import { RecordedDraws } from '../../../sim/engine/recorded-draws.ts';
 import { Simulation } from '../../../sim/index.ts';
-import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
+import type { PlanParts } from '../../../sim/scenario/plan-parts.ts';
 import { StepRecorder } from '../../../sim/steps/recorder.ts';
 import { observableState } from '../../support/engine/observable-state.ts';
 import { anyParts, randomPlan } from '../../support/engine/random-plans.ts';

@@ -6,7 +6,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest';
 import { ProcessRecord } from '../../../sim/engine/processes/process-record.ts';
 import { StoredEvent } from '../../../sim/engine/stored-event.ts';
 import { defineMachine, type ProtocolTypes, planOf, Simulation } from '../../../sim/index.ts';
-import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
+import type { PlanParts } from '../../../sim/scenario/plan-parts.ts';
 import { any, who } from '../../support/engine/selectors.ts';
 import { one, systemOf } from './minimal-system.ts';
 

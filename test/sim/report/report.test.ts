@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Expectation, planOf, Simulation } from '../../../sim/index.ts';
 import { type RunMetadata, reportOf } from '../../../sim/report/report.ts';
-import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
+import type { PlanParts } from '../../../sim/scenario/plan-parts.ts';
 import { ABOUT, ask, clerksReport, script } from '../../support/systems/clerks.ts';
 import { greeters } from '../../support/systems/greeters.ts';
 

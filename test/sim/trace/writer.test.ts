@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { indices } from '../../../sim/base/collections.ts';
 import { planOf } from '../../../sim/index.ts';
-import type { PlanParts } from '../../../sim/scenario/plan-of.ts';
+import type { PlanParts } from '../../../sim/scenario/plan-parts.ts';
 import type { EndLine, EventLine, Manifest } from '../../../sim/trace/lines.ts';
 import { effect } from '../../support/engine/effects.ts';
 import { at, does, joins, MS, planFor, UDP } from '../../support/engine/scripted-runs.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { type ChurnPlan, type ProcessView, planOf, Simulation } from '../../../../sim/index.ts';
-import type { PlanParts } from '../../../../sim/scenario/plan-of.ts';
+import type { PlanParts } from '../../../../sim/scenario/plan-parts.ts';
 import { at, constant, planFor, S } from '../../../support/engine/scripted-runs.ts';
 import { type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
 import { mean } from '../../../support/engine/statistics.ts';

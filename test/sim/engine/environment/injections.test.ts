@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Simulation } from '../../../../sim/index.ts';
-import type { PlanParts } from '../../../../sim/scenario/plan-of.ts';
+import type { PlanParts } from '../../../../sim/scenario/plan-parts.ts';
 import { observableState } from '../../../support/engine/observable-state.ts';
 import { anyAction, anyParts, randomPlan } from '../../../support/engine/random-plans.ts';
 import { at, does, fault, MS, planFor, withProperty } from '../../../support/engine/scripted-runs.ts';

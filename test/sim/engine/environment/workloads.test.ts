@@ -11,7 +11,7 @@ import {
   type WorkloadPlan,
 } from '../../../../sim/index.ts';
 import { Stream } from '../../../../sim/random/stream.ts';
-import type { PlanParts } from '../../../../sim/scenario/plan-of.ts';
+import type { PlanParts } from '../../../../sim/scenario/plan-parts.ts';
 import { at, planFor, S, testTranscripts } from '../../../support/engine/scripted-runs.ts';
 import { type ScriptedTypes, scripted } from '../../../support/engine/scripted-system.ts';
 import { any, who } from '../../../support/engine/selectors.ts';
