@@ -3,7 +3,7 @@
 import { counted } from '../../sim/base/format.ts';
 import type { SceneCopy, SceneFile, SceneFiles } from '../../sim/contract/scene-files.ts';
 import type { RichText } from '../../sim/index.ts';
-import type { ShownRegion } from './sides.ts';
+import type { ShownRegion } from './shown-split.ts';
 
 /** It stands for a copy, in the table and on the ring. */
 export const COPY = '■';

@@ -1,7 +1,7 @@
 /** Which rings the successor pointers of a scene form among some of its processes. */
 import type { Address } from '../../sim/index.ts';
 import { findSide, type Split } from '../../sim/observers/recovery/splits.ts';
-import type { ShownNode, ShownScene } from './scene.ts';
+import type { ShownNode, ShownScene } from './shown-scene.ts';
 
 export type Member = ShownNode & { readonly process: Address; readonly successor: Address | null };
 

@@ -8,7 +8,7 @@ import type { System } from '../contract/system.ts';
 import { FAULTS } from '../faults/kinds.ts';
 import { describeValue, didYouMean } from './errors/problem.ts';
 import type { ChurnPlan, NetworkPlan, WorkloadPlan } from './plan.ts';
-import type { PlanParts } from './plan-of.ts';
+import type { PlanParts } from './plan-parts.ts';
 
 /** Unlike `z.number()`, this accepts Infinity, which stands for "never" or "no limit". */
 const numberOf = (expected: string, isValid: (value: number) => boolean) =>

@@ -5,8 +5,8 @@
  * All of this is a cache: no run depends on it, and a checkpoint has none of it.
  */
 import { BitSet } from '../../base/bit-set.ts';
-import type { LocalCheck, LocalResults } from '../../contract/local-check.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
+import type { LocalCheck } from '../../contract/world.ts';
 import type { Engine } from '../engine.ts';
 import { EnginePart } from '../part.ts';
 import { isImmutable } from '../processes/freeze.ts';
@@ -27,7 +27,7 @@ export class LocalChecks<P extends ProtocolTypes> extends EnginePart<P> {
   private memberChanges = 0;
 
   /** Undefined if the caller must check all processes itself. */
-  follow(check: LocalCheck<P>): LocalResults | undefined {
+  follow(check: LocalCheck<P>): ResultTable<P> | undefined {
     // Whoever records the reads of the caller must see all of them.
     if (this.engine.table.tracker !== null) return undefined;
     this.isUsed = true;
@@ -98,7 +98,7 @@ export class LocalChecks<P extends ProtocolTypes> extends EnginePart<P> {
 }
 
 /** The results of one check. */
-class ResultTable<P extends ProtocolTypes> implements LocalResults, StateTracker {
+class ResultTable<P extends ProtocolTypes> implements StateTracker {
   private readonly check: LocalCheck<P>;
   private readonly engine: Engine<P>;
   private readonly failing = new BitSet();

@@ -5,7 +5,7 @@
 
 import { plainText } from '../../../../player/picture/legend.ts';
 import type { ShownGrid, ShownScene } from '../../../../player/picture/scene.ts';
-import type { ShownRegion } from '../../../../player/picture/sides.ts';
+import type { ShownRegion } from '../../../../player/picture/shown-split.ts';
 import type { RichText, SceneTable } from '../../../../sim/index.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { ENGLISH, language, t, tRun } from './t.ts';
