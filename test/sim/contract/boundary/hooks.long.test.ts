@@ -6,14 +6,19 @@ import { expect, test } from 'vitest';
 import { guardSystem } from '../../../../sim/contract/boundary/system.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 
-/** The engine checks state machines, and the log is the boundary's own. A role's other parts join the system's. */
-const UNGUARDED = ['roles', 'modification', 'warningLog'];
+/**
+ * The engine checks state machines, and the log is the boundary's own. A role's other parts join the
+ * system's, and `withoutLedger` is a whole system.
+ */
+const UNGUARDED = ['roles', 'modification', 'warningLog', 'withoutLedger'];
 const ANY_NAME = 'some name';
 
 /** The keys that lead to each function in a type. */
 function listHooks(type, checker, keys: readonly (string | number)[] = []): (string | number)[][] {
   if (type.flags & TypeFlags.Union) return type.getTypes().flatMap((each) => listHooks(each, checker, keys));
   if (!(type.flags & (TypeFlags.Object | TypeFlags.Intersection)) || UNGUARDED.includes(keys[0])) return [];
+  // `fuzz` itself makes the `syntax` of a property.
+  if (keys.at(-1) === 'syntax') return [];
   if (checker.getSignaturesOfType(type, SignatureKind.Call).length > 0) return [[...keys]];
   const name = type.getSymbol()?.name ?? '';
   if (name.startsWith('Zod')) return [];
@@ -44,7 +49,7 @@ function listHooksOfContract() {
 }
 
 /** Without these, the boundary leaves out the object that has the hook. */
-const REQUIRED = { operations: [], metric: '' };
+const REQUIRED = { operations: [], metric: '', properties: {} };
 
 function isGuarded(keys: readonly (string | number)[]): boolean {
   const hook = () => {};
