@@ -33,7 +33,7 @@ export function findRevealingCoolDown(simulation: Simulation): number | null {
 function isExposed({ subject, requirement }: Expectation, simulation: Simulation): boolean {
   const { plan, finished, contractViolation } = simulation;
   if (!finished || contractViolation !== null || subject.kind !== 'property') return false;
-  return lastsToTheEnd(requirement, plan) && simulation.isAboutResults(subject.name);
+  return lastsToTheEnd(requirement, plan) && simulation.observers.properties.isAboutResults(subject.name);
 }
 
 function lastsToTheEnd(requirement: Expectation['requirement'], { durationUs }: Plan): boolean {

@@ -14,7 +14,7 @@ export function withWriteInFlight(found: Assessment, property: string, simulatio
   const monitor = monitors.find(({ name }) => name === property);
   if (standing !== 'broken' || firstViolatedUs == null || monitor === undefined) return found;
   // A periodic check does not tell when it became false. A property about results names its requests itself.
-  if (checkPeriodUs !== null || simulation.isAboutResults(property)) return found;
+  if (checkPeriodUs !== null || simulation.observers.properties.isAboutResults(property)) return found;
   const period = falseIntervals(monitor).findLast(({ fromUs }) => fromUs <= firstViolatedUs);
   if (period === undefined || (period.untilUs ?? Infinity) < firstViolatedUs) return found;
   if (period.fromUs <= (lastDisturbanceUs ?? 0)) return found;

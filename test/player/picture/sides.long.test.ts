@@ -63,7 +63,7 @@ test.prop([splitCases(), fc.integer({ min: 11, max: 39 })], { numRuns: runs(45) 
     const { scene, texts } = view();
     const { simulation } = session.player;
     const findSide = (process: number) => sides.findIndex((names) => names.includes(texts.name(process)));
-    const scores = scoreSides(simulation.splits[0], simulation);
+    const scores = scoreSides(simulation.observers.splits.list[0], simulation);
     for (const [index, { correct, wrong, noResult, total }] of scores.entries()) {
       const title = plainText(scene.split.regions.find(({ name }) => name === `side ${'ABC'[index]}`).titles[0]);
       const read = (word: string) => Number(new RegExp(`(\\d+) ${word}`).exec(title)?.[1] ?? 0);

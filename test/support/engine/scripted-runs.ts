@@ -147,7 +147,7 @@ function countsOf(run: Simulation): readonly string[] {
       ].join(', '),
     ),
     ...run.churn.map((tally) => `churn: ${numbers(tally) || 'none'}`),
-    ...run.shortTimeouts.map((found) => `short time-out of ${found.message}: ${numbers(found)}`),
+    ...run.observers.timeouts.short.all.map((found) => `short time-out of ${found.message}: ${numbers(found)}`),
     [
       ...processes.filter(({ status }) => status !== 'up').map(({ name, status }) => `${name} ${status}`),
       numbers({ duplicated, retransmitted, bytes, inFlight, unserved: run.unserved.do, skipped: run.skipped.do }),

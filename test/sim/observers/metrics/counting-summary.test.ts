@@ -57,5 +57,5 @@ test('a long run keeps all operations for a formula that reads them', () => {
   );
   const run = new Simulation(plan, { keepFirst: 3 });
   run.run();
-  expect(run.readWindow().summary.ended).toBe(20);
+  expect(run.observers.windows.read().summary.ended).toBe(20);
 });

@@ -11,7 +11,7 @@ const start = (faults: string, more = 'nodes: 4') =>
 /** `1-3 ABB-`: from 1 s to 3 s, with the side of each process. */
 function listSplits(run: Simulation): string[] {
   run.run();
-  return run.splits.map((split) => {
+  return run.observers.splits.list.map((split) => {
     const sides = Array.from({ length: run.world.size }, (_, address) => 'ABCD'[findSide(split, address)] ?? '-');
     return `${split.sinceUs / 1e6}-${split.untilUs === null ? '' : split.untilUs / 1e6} ${sides.join('')}`;
   });
@@ -51,6 +51,6 @@ test('a run that goes back into a split counts each request once', () => {
   rewound.run();
   rewound.restore(saved);
   for (const run of [straight, rewound]) run.run();
-  expect(straight.splits[0].sides[0].tallies).not.toEqual([]);
-  expect(rewound.splits).toEqual(straight.splits);
+  expect(straight.observers.splits.list[0].sides[0].tallies).not.toEqual([]);
+  expect(rewound.observers.splits.list).toEqual(straight.observers.splits.list);
 });
