@@ -96,11 +96,11 @@ function describeRequest({ startUs, client, subject }: TrackedRequest, { world }
 
 /** A fault of a host hits whatever runs there. */
 function describeFiring({ fault, kind, targets, began, isOfNetwork }: Firing, simulation: Simulation): Happening {
-  const { world, faults, splits, plan } = simulation;
+  const { world, faults, observers, plan } = simulation;
   const hitsHosts =
     kind === 'crashHost' || kind === 'restartHost' || isOfNetwork || plan.churn.some((each) => each.crashesHosts);
   const victims = new Set(targets.map((address) => world.process(address)[hitsHosts ? 'host' : 'name']));
-  const split = isOfNetwork ? splits.findLast(({ sinceUs }) => sinceUs === began.us) : undefined;
+  const split = isOfNetwork ? observers.splits.list.findLast(({ sinceUs }) => sinceUs === began.us) : undefined;
   const sides = split && listHostsBySide(split, simulation);
   return { atUs: began.us, parts: [kind, sides ?? [...victims].sort(), isOfNetwork ? faults[fault].label : null] };
 }

@@ -96,7 +96,7 @@ export class Track {
 
   private read(): SplitReading | null {
     this.addUnserved();
-    const split = this.simulation.splits.at(-1);
+    const split = this.simulation.observers.splits.list.at(-1);
     return split === undefined ? null : { split, scores: scoreSides(split, this.simulation) };
   }
 

@@ -7,7 +7,7 @@ import type { Simulation } from '../../sim/index.ts';
 /** Undefined in a user's system, and for a property that a user has added, even in place of a built-in one. */
 function findClauses(name: string, { plan: { system } }: Simulation) {
   const { properties: clauses = {} } = system.headlines ?? {};
-  const isAdded = Object.hasOwn(system.properties, name) && system.properties[name].isBuiltIn !== true;
+  const isAdded = Object.hasOwn(system.properties, name) && system.properties[name].origin !== 'built-in';
   return isAdded || !Object.hasOwn(clauses, name) ? undefined : clauses[name];
 }
 

@@ -104,7 +104,7 @@ function explainUnplayable({ system, live, outputs }: Plan): string | null {
  * end with the later results of their operations. Traffic and gauges stay.
  */
 export function prepareStatistics(simulation: Simulation, atEnd: RunStatistics, window?: TimeWindow) {
-  const counting = simulation.findCountingSummary(window);
+  const counting = simulation.observers.windows.findCounting(window);
   return (): RunStatistics => {
     const later = collectStatistics(simulation, window);
     const recounted = counting?.recount(simulation.summary(window)) ?? {};

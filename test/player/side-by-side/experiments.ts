@@ -50,7 +50,7 @@ export function readReport(plan: Plan, untilUs: number) {
   return {
     measured: sumRequests(requests),
     sides:
-      simulation.splits.length === 0
+      simulation.observers.splits.list.length === 0
         ? []
         : sides.map((rows) => toShares(sumRequests(rows.map(({ part: _, ...row }) => row)))),
   };

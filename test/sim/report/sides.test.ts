@@ -42,8 +42,13 @@ test.prop([splitCases()], { numRuns: runs(isLong ? 45 : 6) })(
       const wrong = inTime.filter(({ verdict }) => verdicts[verdict]?.good === false && !verdicts[verdict].noResult);
       return { correct, wrong: wrong.length, all: own.length, ...(isHealed && { total }) };
     });
-    const scores = scoreSides(run.splits[0], run).map((score) => ({ ...score, all: score.total + score.unfinished }));
-    expect(run.splits).toMatchObject([{ sinceUs, untilUs: isHealed ? untilUs : null, oneWay: drawn.isOneWay }]);
+    const scores = scoreSides(run.observers.splits.list[0], run).map((score) => ({
+      ...score,
+      all: score.total + score.unfinished,
+    }));
+    expect(run.observers.splits.list).toMatchObject([
+      { sinceUs, untilUs: isHealed ? untilUs : null, oneWay: drawn.isOneWay },
+    ]);
     expect(scores).toMatchObject(expected);
 
     for (const whole of rows.filter(({ part }) => part === undefined)) {
