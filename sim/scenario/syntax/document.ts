@@ -1,9 +1,9 @@
 /** The YAML parser for any text that a user or a stranger has written. Its time is linear, and bounded by `limits.ts`. */
-import { type Document, isScalar, parseDocument, type Scalar, visit, YAMLParseError } from 'yaml';
+import { type Document, isScalar, parseDocument, visit, YAMLParseError } from 'yaml';
 import { firstIndex } from '../../base/collections.ts';
 import { findExcess, TOO_DEEP } from './limits.ts';
 
-const TWICE = 'duplicate key in this map';
+export const TWICE = 'duplicate key in this map';
 
 /**
  * A text beyond the limits gives an empty document with one error.
@@ -22,17 +22,14 @@ export function parseYaml(text: string, schema: 'core' | 'failsafe' = 'core'): D
   return document;
 }
 
-/** A key is the text that the user typed: `0010` is not `10`, and `8` is `"8"`. */
-export function readKey({ value, source }: Scalar): unknown {
-  return typeof value === 'number' || typeof value === 'boolean' ? source : value;
-}
-
 function addDuplicateKeys(document: Document.Parsed): void {
   visit(document, {
     Map(_, { items }) {
       const seen = new Set<unknown>();
       for (const key of items.map(({ key }) => key).filter((key) => isScalar(key))) {
-        const [value, range] = [readKey(key), key.range];
+        // `0010` and `10` may be two names.
+        const value = typeof key.value === 'number' ? `number ${key.source}` : key.value;
+        const { range } = key;
         if (seen.has(value) && range)
           document.errors.push(new YAMLParseError([range[0], range[1]], 'DUPLICATE_KEY', TWICE));
         seen.add(value);

@@ -8,7 +8,7 @@ import { sumOf } from '../../base/collections.ts';
 import type { Problems } from '../errors/problem.ts';
 import { isTooLong } from '../language/bounds.ts';
 import { findSyntaxCause } from './cause.ts';
-import { createLocator, parseYaml, readKey } from './document.ts';
+import { createLocator, parseYaml, TWICE } from './document.ts';
 import { MAX_DEPTH, MAX_EXPANDED_MIB, MAX_YAML_NODES, TOO_DEEP } from './limits.ts';
 import { holdsName } from './spelling.ts';
 import {
@@ -46,11 +46,13 @@ export function isShortVersion(path: string, written: string): boolean {
   return /^\d+\.\d+0$/.test(written) && /^((scenario\..+\.)?set\.|vary\.)?version(\.\d+)?$/.test(path);
 }
 
+/** Such a word may name a process in any selector. Where a number is wanted, the schema reads it as one. */
+const PADDED = /^0\d+$/;
+
 /** Whether a number is meant as text, and would be another text as a number: `0010`, `1E3`. */
 function isText(path: Path, written: string, value: number): boolean {
   if (written === String(value)) return false;
-  // Such a word may name a process in any selector. Where a number is wanted, the schema reads it as one.
-  const isPadded = /^0\d+$/.test(written) && path.at(-1) !== 'seed';
+  const isPadded = PADDED.test(written) && path.at(-1) !== 'seed';
   return isPadded || holdsName(path) || isShortVersion(pathText(path), written);
 }
 
@@ -153,14 +155,18 @@ class Converter {
       const keySource = this.sourceOf(pair.key, source);
       const key = this.key(pair, keySource, path);
       if (key === null) continue;
+      // `8: a` and `"8": b` are different keys in YAML, but the same key in a scenario.
+      if (entries.has(key)) this.refuse(keySource, [...path, key], TWICE);
       entries.set(key, { keySource, tree: this.tree(pair.value, [...path, key], keySource, depth + 1) });
     }
     return mapTree(source, entries);
   }
 
   private key(pair: Pair, source: ValueSource, path: Path): string | null {
-    const key = isScalar(pair.key) ? readKey(pair.key) : null;
+    const { value: key, source: written = '' } = isScalar(pair.key) ? pair.key : {};
     if (typeof key === 'string' && key !== '__proto__') return key;
+    const isName = PADDED.test(written) || [...this.above, ...path].at(-1) === 'participants';
+    if (typeof key === 'number' || typeof key === 'boolean') return isName ? written : String(key);
     this.refuse(source, path, 'a key must be a string or a number');
     return null;
   }

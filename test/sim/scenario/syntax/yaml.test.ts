@@ -40,7 +40,7 @@ test('aliases may expand to 16 MiB of text', () => {
 
 mistakesIn('YAML itself', [
   ['a key twice', 'seed: 1\nseed: 2', '5:1 duplicate key in this map'],
-  ['a key twice in two spellings', 'config: { 1: a, "1": b }', '4:17 duplicate key in this map'],
+  ['a key twice in two spellings', 'config: { 1: a, "1": b }', '4:17 config.1: duplicate key in this map'],
   [
     'a flow map that is not closed',
     'network: { loss: 1%\nseed: 2',
