@@ -1,12 +1,19 @@
 /**
  * The checkpoints of one timeline. There are few enough to cost only a few percent of a run at full
  * speed, and enough for quick steps back. Some are spread over the whole timeline; when there are
- * too many, every second one of these is dropped. The most recent ones are kept as well, wherever
+ * too many, or they are too large, every second one of these is dropped. The most recent ones are kept as well, wherever
  * they are.
  */
 import type { Checkpoint } from '../../sim/index.ts';
+import { estimateOwnBytes } from './own-bytes.ts';
 import { comparePositions, type Position } from './timeline.ts';
 
+/** The memory for those that are spread over the timeline. A run's state can grow long after its start. */
+const MAX_BYTES = 32e6;
+/** This many may be kept whatever their size: with fewer, a seek in a large run would take too long. */
+const MIN_CAPACITY = 24;
+/** Measuring a checkpoint costs more than taking it, so only one in this many is measured. */
+const MEASURE_EVERY = 8;
 /** How many of the most recent ones are kept. */
 const MAX_RECENT = 24;
 /** Working time between two checkpoints, at least. */
@@ -33,7 +40,7 @@ export class Checkpoints {
 
   /** @param weight processes and pending events. If there are many, fewer checkpoints are kept. */
   constructor(weight: number) {
-    this.capacity = Math.min(200, Math.max(24, Math.floor(200_000 / weight)));
+    this.capacity = Math.min(200, Math.max(MIN_CAPACITY, Math.floor(200_000 / weight)));
   }
 
   /** Adds working time. @returns whether another checkpoint is due. */
@@ -56,9 +63,16 @@ export class Checkpoints {
     if (last !== undefined && this.sinceKeptMs < this.intervalMs) return;
     this.sinceKeptMs = 0;
     this.spread.push(checkpoint);
-    if (this.spread.length <= this.capacity) return;
+    if (this.spread.length <= this.capacity && !this.areTooLarge()) return;
     this.intervalMs *= 2;
     this.spread = this.spread.filter((_, index) => index % 2 === 0);
+  }
+
+  /** They are evenly spaced, so what one holds beyond its successor is typical of all. */
+  private areTooLarge(): boolean {
+    const { length } = this.spread;
+    if (length <= MIN_CAPACITY || length % MEASURE_EVERY !== 1) return false;
+    return length * estimateOwnBytes(this.spread.at(-2), this.spread.at(-1)) > MAX_BYTES;
   }
 
   /** Keeps a checkpoint only among the recent ones, for the next steps back. */

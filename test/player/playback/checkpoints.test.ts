@@ -53,6 +53,29 @@ describe('checkpoints', () => {
   /** Pushes all others out of the recent ones. */
   const age = (store: Checkpoints) => times(1_000, () => store.keepRecent(at(1e9)));
 
+  it.each([
+    ['are fewer if each holds a megabyte of its own', () => new Uint8Array(1e6), 12, 40],
+    [
+      'are not fewer if they share it',
+      (
+        (shared) => () =>
+          shared
+      )(new Uint8Array(1e6)),
+      100,
+      200,
+    ],
+  ])('%s', (_, stateOf, least, most) => {
+    const store = new Checkpoints(1);
+    for (let event = 0; event < 250; event++) {
+      store.isDue(25);
+      store.keep({ ...at(event), judgeState: stateOf() });
+    }
+    age(store);
+    const kept = new Set(Array.from({ length: 250 }, (_, event) => latest(store, event)));
+    expect(kept.size).toBeGreaterThanOrEqual(least);
+    expect(kept.size).toBeLessThanOrEqual(most);
+  });
+
   it('of a part that was executed before are only among the recent ones', () => {
     const store = new Checkpoints(1);
     const [first, again] = [at(10), at(10)];
