@@ -34,7 +34,7 @@ describe('errors from a system have a place in the scenario', () => {
     [
       'a request without files to draw, in a workload',
       `${SUPERNODE}workload:\n  - request: { rate: 1/s }\n`,
-      '4:5: workload.0.request: found no file to request, expected a `file`, or participants that name their `files`',
+      '4:5: workload.0.request: found no file to request, expected a `file`, `publishFile`, or participants that name their `files`',
     ],
     [
       'a process that is not there, by a fault after an event',

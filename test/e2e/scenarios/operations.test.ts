@@ -77,6 +77,7 @@ const ANSWERS: Readonly<Record<string, Story>> = {
     head: 'nodes: 2\nconfig: { supernodes: 1, catalogue: 4, filesPerNode: 0 }',
     actions: [
       ['addResource: { node: node-1, resource: new.txt, content: hello }', 'added new.txt (2cf24dba)'],
+      ['addResource: { node: node-1, resource: new.txt, content: hello, replace: true }', 'added new.txt (2cf24dba)'],
       ['find: { node: node-2, resource: file-1.txt }', 'not found'],
       [`find: { node: node-2, id: ${HELLO} }`, 'found at http://host-2:8000/files/new.txt'],
       ['findMany: { node: node-2, resources: [file-1.txt, file-2.txt] }', '2 files file-1.txt'],
@@ -97,6 +98,7 @@ const ANSWERS: Readonly<Record<string, Story>> = {
     head: 'nodes: 2\nconfig: { superpeers: 2, catalogue: [a, b, c, d], numFiles: 0 }',
     actions: [
       ['addResource: { node: peer-1, resource: a }', 'the index is up to date'],
+      ['addResource: { node: peer-1, resource: a, replace: true }', 'the index is up to date'],
       ['search: { node: peer-2, resource: a }', 'found at peer-1, through superpeer-1'],
       ['download: { node: peer-2, resource: a }', 'downloaded from peer-1'],
       ['changeResource: { node: peer-1, resource: a, into: b }', 'the index is up to date'],
