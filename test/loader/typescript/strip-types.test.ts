@@ -25,3 +25,10 @@ test.each(['if (a)\nmark()', 'a\n.mark()', 'switch (a) { case 1:\nmark() }', 'a(
     expect(removeTypes(`${code}\nnamespace A { export const x = 1 }`).split('\n')[1]).toContain('mark(');
   },
 );
+
+test('a namespace does not change the order of the fields of a class', async () => {
+  const text = 'class Block { nonce = 0; constructor(readonly height: number) {} }\nexport default new Block(1);';
+  const listKeys = async (code: string) =>
+    Object.keys((await import(`data:text/javascript,${encodeURIComponent(removeTypes(code))}`)).default);
+  expect(await listKeys(`${text}\nnamespace A { export const x = 1 }`)).toEqual(await listKeys(text));
+});
