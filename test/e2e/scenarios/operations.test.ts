@@ -63,6 +63,7 @@ const ANSWERS: Readonly<Record<string, Story>> = {
       ['publish: { node: user2, area: a, text: bye }', 'commission2: published'],
       ['deleteNews: { node: user2, area: a, id: 2 }', 'commission2: done'],
       ['read: { node: user1, area: a }', 'commission2: no news'],
+      ['read: { node: user2, area: a, subscribe: true }', 'commission2: no news'],
       ['unsubscribe: { node: user1, area: a }', 'commission2: done'],
       ['listSubscriptions: { node: user1 }', 'agent1: no'],
       ['addArea: { node: user1, area: c }', 'agent1: done'],
