@@ -5,6 +5,7 @@
  * All of this is a cache: no run depends on it, and a checkpoint has none of it.
  */
 import { BitSet } from '../../base/bit-set.ts';
+import type { LocalResults } from '../../contract/local-results.ts';
 import type { Address, ProtocolTypes } from '../../contract/protocol-types.ts';
 import type { LocalCheck } from '../../contract/world.ts';
 import type { Engine } from '../engine.ts';
@@ -27,7 +28,7 @@ export class LocalChecks<P extends ProtocolTypes> extends EnginePart<P> {
   private memberChanges = 0;
 
   /** Undefined if the caller must check all processes itself. */
-  follow(check: LocalCheck<P>): ResultTable<P> | undefined {
+  follow(check: LocalCheck<P>): LocalResults | undefined {
     // Whoever records the reads of the caller must see all of them.
     if (this.engine.table.tracker !== null) return undefined;
     this.isUsed = true;
@@ -98,7 +99,7 @@ export class LocalChecks<P extends ProtocolTypes> extends EnginePart<P> {
 }
 
 /** The results of one check. */
-class ResultTable<P extends ProtocolTypes> implements StateTracker {
+class ResultTable<P extends ProtocolTypes> implements LocalResults, StateTracker {
   private readonly check: LocalCheck<P>;
   private readonly engine: Engine<P>;
   private readonly failing = new BitSet();
