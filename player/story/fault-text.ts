@@ -40,6 +40,10 @@ export function hasSentence({ detail, subjects = [] }: FaultLabels): boolean {
   return phrase !== undefined && (subjects.length > 0 || !phrase.includes('{}'));
 }
 
+/** Whether it has changed only one message, packet or event. */
+export const isAtOneEvent = ({ detail }: FaultLabels) =>
+  detail?.ends !== undefined || ['lose', 'deliver', 'skip'].includes(detail?.kind ?? '');
+
 /** Faults of the same kind share a phrase. One without a sentence keeps its label. */
 export function describeFaults(faults: readonly FaultLabels[], nameOf: (address: Address) => string): string {
   const kinds = new Set(faults.filter(hasSentence).map(({ detail }) => detail?.kind ?? ''));
