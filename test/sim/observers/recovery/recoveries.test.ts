@@ -27,7 +27,7 @@ const peer = defineMachine({
   onTimer(state, { timer }, ctx) {
     for (const to of others(ctx.self)) ctx.request(to, { kind: 'ping' }, { to, sentUs: ctx.nowUs }, TIMEOUT_US);
     ctx.setTimer(timer, SECOND);
-    return { ...state, open: state.open + NODES - 1 };
+    return { ...state, open: state.open + others(ctx.self).length };
   },
   onRequest(state, { id }, ctx) {
     ctx.reply(id, { kind: 'pong', writtenUs: state.writtenUs });
