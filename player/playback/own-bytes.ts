@@ -16,7 +16,7 @@ export function estimateOwnBytes(value: unknown, later: unknown): number {
     seen.add(own);
     if (ArrayBuffer.isView(own) || own instanceof ArrayBuffer) return own.byteLength;
     const [parts, others] = [listParts(own), isObject(other) ? listParts(other) : []];
-    const changed = [...parts.keys().filter((index) => isObject(parts[index]) && parts[index] !== others[index])];
+    const changed = [...parts.keys()].filter((index) => isObject(parts[index]) && parts[index] !== others[index]);
     // The fields of a record differ too much to stand for each other.
     const stride = Symbol.iterator in own ? Math.ceil(changed.length / SAMPLE) : 1;
     const sample = changed.filter((_, index) => index % stride === 0);
