@@ -33,9 +33,11 @@ export const fitsInMemory: SizeCheck = (nodes, planWith) => {
 };
 
 /** Whether the start of a run surely fits. Without `nodes` and `participants`, only the system knows its size. */
-export function isSmall({ nodes, participants, written }: Plan): boolean {
+export function isSmall({ nodes, participants, rawScenario }: Plan): boolean {
   const size = (nodes ?? 0) + participants.length;
-  const counts = leavesOf([written?.config, written?.participants]).filter((value) => typeof value === 'number');
+  const counts = leavesOf([rawScenario?.config, rawScenario?.participants]).filter(
+    (value) => typeof value === 'number',
+  );
   const product = counts.filter((count) => count > SMALL_COUNT).reduce((a, b) => a * b, 1);
   return size > 0 && size <= LARGER && product <= LARGER;
 }

@@ -43,7 +43,7 @@ export function shareDefaults(plans: readonly Plan[]): SharedDefaults {
 /** A modified system has the settings of its base. */
 const nameSystem = ({ system }: Plan) => system.modification?.base ?? system.name;
 
-const listDefaults = ({ made }: Plan) => made?.defaults ?? [];
+const listDefaults = ({ configInputs }: Plan) => configInputs?.defaults ?? [];
 
 /** @returns the shared values, and a description of each default that has none. */
 function chooseValues(plans: readonly Plan[]): { readonly chosen: Chosen; readonly unshared: readonly string[] } {
@@ -76,10 +76,10 @@ function compareValues(one: DefaultSetting, other: DefaultSetting): number {
 }
 
 function accepts(plan: Plan, chosen: Chosen): boolean {
-  const { system, made } = plan;
+  const { system, configInputs } = plan;
   const values = Object.fromEntries(selectOwn(plan, chosen).map(({ key, value }) => [key, value]));
-  const configure = (settings: object) => system.configure(settings, made?.traits ?? {}, setupOf(system, plan));
-  return isAccepted({ ...(made?.settings as object), ...values }, configure);
+  const configure = (settings: object) => system.configure(settings, configInputs?.traits ?? {}, setupOf(system, plan));
+  return isAccepted({ ...(configInputs?.settings as object), ...values }, configure);
 }
 
 /** Those of the values that this plan leaves to their defaults. */
@@ -94,7 +94,7 @@ function selectOwn(plan: Plan, chosen: Chosen): readonly DefaultSetting[] {
 function listKeysToWrite(plans: readonly Plan[], chosen: Chosen): ReadonlySet<string> {
   const differs = ({ key, value }: DefaultSetting) => chosen.has(key) && chosen.get(key)?.value !== value;
   const keys = plans.flatMap(listDefaults).flatMap((each) => (differs(each) ? each.key : []));
-  const timeouts = new Set(plans.flatMap(({ made }) => Object.keys(made?.fittedTimeouts ?? {})));
+  const timeouts = new Set(plans.flatMap(({ configInputs }) => Object.keys(configInputs?.fittedTimeouts ?? {})));
   return new Set(keys.some((key) => timeouts.has(key)) ? [...keys, ...timeouts] : keys);
 }
 

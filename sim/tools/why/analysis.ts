@@ -25,11 +25,11 @@ export interface Analysis extends WhySubject {
   /** What the replays have found; null before they begin. */
   findings: Findings | null;
   /** The failed expectation, with what its controls have found; null if none is known, or none is worth a search. */
-  failed: FailedExpectation | null;
+  failedExpectation: FailedExpectation | null;
   /** The warnings of the whole run; null until that has been played. */
   warnings: readonly Sentence[] | null;
-  /** Whether controls are running, so that a partial explanation says how far they have come. */
-  showsControls: boolean;
+  /** While it is `controls`, a partial explanation says how far these have come. */
+  currentMethod: 'replays' | 'controls';
   /** The limit that has ended the search, if one has. */
   stoppedBy: string | null;
 }
@@ -42,23 +42,23 @@ export function startAnalysis({ question, run }: WhySubject, hasTime: HasTime): 
     plan,
     hasTime,
     findings: null,
-    failed: null,
+    failedExpectation: null,
     warnings: null,
-    showsControls: false,
+    currentMethod: 'replays',
     stoppedBy: null,
   };
 }
 
 /** A text that changes with each finding, and costs much less than an explanation. */
 export function summarizeProgress(analysis: Analysis): string {
-  const { findings, failed, showsControls } = analysis;
+  const { findings, failedExpectation: failed, currentMethod } = analysis;
   const ofReplays = [findings?.count ?? 0, findings?.hasAllCauses ?? false, awaitsCause(analysis)];
-  if (failed === null || !showsControls) return ofReplays.join();
+  if (failed === null || currentMethod === 'replays') return ofReplays.join();
   return [...ofReplays, progressSentence(failed.controls).text, failed.controls.causes.length].join();
 }
 
 /** Whether the beginning of the explanation is still unknown. */
-function awaitsCause({ findings, failed }: Analysis): boolean {
+function awaitsCause({ findings, failedExpectation: failed }: Analysis): boolean {
   if (findings?.isFailure === false) return false;
   if (!findings?.isComplete) return true;
   const hasControlCause = failed?.controls.hasSearched && failed.controls.causes.length > 0;
@@ -66,10 +66,10 @@ function awaitsCause({ findings, failed }: Analysis): boolean {
 }
 
 export function toPartialExplanation(analysis: Analysis): Explanation {
-  const { findings, failed, showsControls } = analysis;
+  const { findings, failedExpectation: failed, currentMethod } = analysis;
   const found = toExplanation(analysis, false);
   const { summary, conditions } = splitSentences(found.sentences);
-  const progress = failed !== null && showsControls ? [progressSentence(failed.controls)] : [];
+  const progress = failed !== null && currentMethod === 'controls' ? [progressSentence(failed.controls)] : [];
   const partial = { ...found, sentences: [...summary, ...progress, ...conditions] };
   if (!awaitsCause(analysis)) return partial;
   return { ...partial, awaitsCause: true, beginning: findings?.describeBeginning() ?? null };
@@ -84,7 +84,7 @@ export function toFinalExplanation(analysis: Analysis): Explanation {
 const NO_CONTROLS = { hasRecovery: false, causes: [], bug: [], lead: [], remarks: [] };
 
 function toExplanation(analysis: Analysis, isFinal: boolean): Explanation {
-  const { question, findings, failed } = analysis;
+  const { question, findings, failedExpectation: failed } = analysis;
   const { hasRecovery, ...controls } = failed === null ? NO_CONTROLS : describeControls(failed, analysis, isFinal);
   const remarks = [...describeStop(analysis), ...controls.remarks];
   // Warnings that explain no failed expectation stand with the conditions.
@@ -96,7 +96,7 @@ function toExplanation(analysis: Analysis, isFinal: boolean): Explanation {
   return { ...found, question: question.kind === 'run' ? question.text : found.question, isFinal, hasRecovery };
 }
 
-function describeStop({ stoppedBy, findings, failed }: Analysis): readonly Sentence[] {
+function describeStop({ stoppedBy, findings, failedExpectation: failed }: Analysis): readonly Sentence[] {
   if (stoppedBy === null) return [];
   const incomplete = incompleteSentence(stoppedBy);
   const isBeforeDeadline = findings?.isProvisional && findings.opening.length > 0;

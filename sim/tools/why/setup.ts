@@ -13,8 +13,8 @@ export function withTraits(plan: Plan, traits: readonly Trait[]): Plan | null {
     return {
       ...plan,
       config: plan.system.configure(
-        plan.made?.settings,
-        { ...plan.made?.traits, ...Object.fromEntries(traits) },
+        plan.configInputs?.settings,
+        { ...plan.configInputs?.traits, ...Object.fromEntries(traits) },
         setupOf(plan.system, plan),
       ),
     };
@@ -27,5 +27,5 @@ export function withTraits(plan: Plan, traits: readonly Trait[]): Plan | null {
 /** A system may have derived its configuration from an entry of `before` that the plan lacks. Null if it refuses the plan. */
 export function setUpAgain(plan: Plan, before: Plan): Plan | null {
   const [old, now] = [before, plan].map((each) => setupOf(plan.system, each));
-  return plan.made === undefined || findDifferences(old, now, 1).length === 0 ? plan : withTraits(plan, []);
+  return plan.configInputs === undefined || findDifferences(old, now, 1).length === 0 ? plan : withTraits(plan, []);
 }

@@ -82,7 +82,7 @@ export const claims: Claims = {
   },
 
   'Peers scan their folders (?:only once|every (\\S+))'(trace, _, period) {
-    const { updates, t1 } = trace.run.plan.written.config;
+    const { updates, t1 } = trace.run.plan.rawScenario.config;
     expect(period && parseDuration(period)).toBe(updates === 'once' ? undefined : parseDuration(t1));
   },
 

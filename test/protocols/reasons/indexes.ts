@@ -98,7 +98,7 @@ const supernodeClaims: Claims = {
   },
 
   'Supernodes run a health check every (\\S+), and remove a node after (\\d+) missed checks?'(trace, _, period, count) {
-    const { healthEvery, strikes } = trace.run.plan.written.config;
+    const { healthEvery, strikes } = trace.run.plan.rawScenario.config;
     expect([parseDuration(period), Number(count)]).toEqual([parseDuration(healthEvery), strikes]);
   },
 };

@@ -23,5 +23,5 @@ test('a cool-down changes no earlier event, and has no new request or random fau
 });
 
 test('a cool-down that is added to a plan gives the plan of the scenario with that key', () => {
-  expect(withCoolDown(short, 4e6)).toEqual({ ...long, written: short.written });
+  expect(withCoolDown(short, 4e6)).toEqual({ ...long, rawScenario: short.rawScenario });
 });

@@ -57,11 +57,11 @@ export function listCovered(simulation: Simulation, initialSize: number): string
   ];
 }
 
-function listChangedSettings({ system, made }: Plan): string[] {
+function listChangedSettings({ system, configInputs }: Plan): string[] {
   const defaults = system.settings.parse({});
   const read = (settings: unknown, path: string[]) => path.reduce((value, key) => value?.[key], settings);
   return listPaths(system.settings)
-    .filter((path) => !isDeepStrictEqual(read(made.settings, path), read(defaults, path)))
+    .filter((path) => !isDeepStrictEqual(read(configInputs.settings, path), read(defaults, path)))
     .map(formatPath);
 }
 

@@ -55,8 +55,8 @@ test('no trait is tried if the start of the run was not recorded', () => {
   expect(fixIn(plan, { ...failureIn(plan), event: 100_000, us: 150_000 })).toBeNull();
 });
 
-test('no trait is tried if the plan does not say what it was made of', () => {
-  const { made: _, ...plan } = planWith(EITHER);
+test('no trait is tried if the plan does not say what it was configInputs of', () => {
+  const { configInputs: _, ...plan } = planWith(EITHER);
   expect(fixIn(plan)).toBeNull();
 });
 

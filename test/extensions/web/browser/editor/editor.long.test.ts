@@ -268,7 +268,7 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     await page.getByText('Traits of the protocol').click();
     await page.getByLabel('answersEchoId').check();
     await page.getByLabel('Seed').fill('7');
-    expect(loadText(await save()).plan).toMatchObject({ seed: '7', written: { traits: { answersEchoId: true } } });
+    expect(loadText(await save()).plan).toMatchObject({ seed: '7', rawScenario: { traits: { answersEchoId: true } } });
   });
 
   it.runIf(isFull)('shows text or run on a phone, and what changed the scenario from outside', async () => {
