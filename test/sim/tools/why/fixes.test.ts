@@ -55,7 +55,7 @@ test('no trait is tried if the start of the run was not recorded', () => {
   expect(fixIn(plan, { ...failureIn(plan), event: 100_000, us: 150_000 })).toBeNull();
 });
 
-test('no trait is tried if the plan does not say what it was configInputs of', () => {
+test('no trait is tried if the plan does not say what it was made of', () => {
   const { configInputs: _, ...plan } = planWith(EITHER);
   expect(fixIn(plan)).toBeNull();
 });
