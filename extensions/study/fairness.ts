@@ -227,7 +227,7 @@ function readFiles(plan: Plan): unknown {
   const named = listNamedFiles(plan);
   if (named !== null) return [named, listUnownedFiles(plan)];
   if (!generatesFiles(plan)) return null;
-  const settings = Object.entries(plan.made?.settings ?? {}).filter(([key]) => FILE_SETTINGS.includes(key));
+  const settings = Object.entries(plan.configInputs?.settings ?? {}).filter(([key]) => FILE_SETTINGS.includes(key));
   return [findBaseName(plan), settings, listPeers(plan).map((peer) => peer.settings.files)];
 }
 

@@ -127,7 +127,7 @@ export function describeVariant({ system, variant }: Plan, all: readonly Plan[])
 export function describeTraits(runs: readonly VariedRun[]): readonly string[] {
   return [...Map.groupBy(runs, ({ plan }) => plan.system.name).values()].flatMap((group) => {
     const values = group.flatMap(({ label, plan }) =>
-      Object.entries(plan.made?.traits ?? {})
+      Object.entries(plan.configInputs?.traits ?? {})
         .filter(([, value]) => value !== false)
         .map(([name, value]) => ({ label, trait: value === true ? name : `${name}=${value}` })),
     );

@@ -40,13 +40,13 @@ export function decideCode(system: Planned, traits: Traits = {}): PlannedCode {
 interface EditedPlan extends PlannedCode {
   readonly system: Planned;
   readonly strict: boolean | undefined;
-  readonly made?: { readonly traits: Traits };
+  readonly configInputs?: { readonly traits: Traits };
 }
 
 /** Decides again before a run, since a program may have replaced the plan's system or its `strict`. */
 export function guardPlan<Plan extends EditedPlan>(plan: Plan): Plan {
   const system = guardForPlan(plan.system, plan.strict);
-  const decided = decideCode(system, plan.made?.traits);
+  const decided = decideCode(system, plan.configInputs?.traits);
   const isSame = system === plan.system && decided.code === plan.code && decided.isTested === plan.isTested;
   return isSame ? plan : { ...plan, system, ...decided };
 }

@@ -57,7 +57,7 @@ export function withFormerDerivations<T extends StoredRuns>(stored: T, systems: 
   });
 }
 
-const readWritten = ({ written }: Plan) => asRawMap(written?.config);
+const readWritten = ({ rawScenario }: Plan) => asRawMap(rawScenario?.config);
 
 /** Gossip's peers listed each planned newcomer from the start, and had no room for others. */
 function keepList(plan: Plan, { moments = [] }: StoredRuns): readonly string[] {
@@ -101,9 +101,9 @@ function keepTransferTimeout(plan: Plan): readonly string[] {
 }
 
 /** `links` did not count for the default timeouts. */
-function keepTimeouts({ made }: Plan, withoutLinks: Plan | null): readonly string[] {
-  const fitted = made?.fittedTimeouts ?? {};
-  const former = (withoutLinks?.made?.defaults ?? []).filter(({ key }) => key in fitted);
+function keepTimeouts({ configInputs }: Plan, withoutLinks: Plan | null): readonly string[] {
+  const fitted = configInputs?.fittedTimeouts ?? {};
+  const former = (withoutLinks?.configInputs?.defaults ?? []).filter(({ key }) => key in fitted);
   const differs = former.some(({ key, value }) => value !== fitted[key]);
   return differs ? former.map((each) => `config.${each.key}=${formatDefault(each)}`) : [];
 }

@@ -87,7 +87,7 @@ test('a row says what ran on a host that has crashed', () => {
 
 test('the board names the traits in which runs differ', () => {
   const text = 'system: supernode\nduration: 2s\nworkload: { find: 1/s }';
-  const [[name]] = Object.entries(createExperiment({ a: [] }, text).runs[0].plan.made?.traits ?? {}).filter(
+  const [[name]] = Object.entries(createExperiment({ a: [] }, text).runs[0].plan.configInputs?.traits ?? {}).filter(
     ([, is]) => is === false,
   );
   expect(play({ off: [], on: [`traits.${name}=true`] }, text).at().traits).toEqual([

@@ -41,7 +41,7 @@ test.each([
 test('an earlier recording keeps its merged nodes, its cut title and its number of joins', () => {
   const plan = planOf(read('spellings'));
   expect(listDelaysMs(plan)).toEqual([0, 10, 10, 10, 0, 0, 10, 0, 0]);
-  expect([plan.written.title, plan.actions[0].action.count]).toEqual(['Finger', 2]);
+  expect([plan.rawScenario.title, plan.actions[0].action.count]).toEqual(['Finger', 2]);
 });
 
 test('GraphML in a CDATA section stays a graph without links', () => {

@@ -22,7 +22,7 @@ describe('the top of a scenario', () => {
     expect(planned('')).toEqual({
       code: 'own',
       isTested: false,
-      made: {
+      configInputs: {
         defaults: [],
         unused: [],
         settings: expect.objectContaining({ patience: 3 }),

@@ -49,7 +49,7 @@ export interface TraitSwitch {
 export function listTraits({ run }: { readonly run: RunData }, { systems }: WorkerState): readonly TraitSwitch[] {
   const overrides = run.overrides.filter((edit) => !edit.startsWith('traits.'));
   const loaded = loadScenario(run.scenario.text, { file: run.scenario.file, systems, overrides });
-  const traits = Object.entries((loaded.ok && loaded.plan.made?.traits) || {});
+  const traits = Object.entries((loaded.ok && loaded.plan.configInputs?.traits) || {});
   const document = parseDocument(run.scenario.text);
   return traits.flatMap(([name, isOn]) =>
     typeof isOn === 'boolean' ? { name, isOn, isWritten: document.hasIn(['traits', name]) } : [],
