@@ -51,10 +51,12 @@ export function spreadByForwardingUs({ peers, t2Us, t3Us, fanout, loss }: Spread
  * An exchange takes `datagrams` datagrams, which must all arrive; it succeeds with probability q.
  * Without loss it takes log2 n cycles until half of the peers know, and ln n more until all do
  * (Pittel 1987). Loss makes this at most 1/q times as long. A safe start and a safe end take
- * ln(n/risk)/q more cycles each.
+ * ln(n/risk)/q more cycles each. If an exchange works in both `directions`, they take half of that:
+ * the only peer that knows, or the last that does not, also meets those who choose it.
  */
-export function spreadByCyclesUs({ peers, t2Us, loss }: SpreadSetting, datagrams: number): number {
-  const cycles = ceilLog2(peers) + lnAtMost(peers) + 2 * (lnAtMost(peers) + LN_ONE_BY_RISK);
+export function spreadByCyclesUs({ peers, t2Us, loss }: SpreadSetting, datagrams: number, directions = 1): number {
+  const startAndEnd = (2 * (lnAtMost(peers) + LN_ONE_BY_RISK)) / directions;
+  const cycles = ceilLog2(peers) + lnAtMost(peers) + startAndEnd;
   return Math.ceil((t2Us * cycles) / allArrive(datagrams, loss));
 }
 

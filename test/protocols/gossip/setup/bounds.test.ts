@@ -25,7 +25,7 @@ test('the time limit for each topology and strategy', () => {
       "full described: 2m9.457s",
       "full push: 39.95s",
       "full pull: 39.95s",
-      "full push-pull: 39.95s",
+      "full push-pull: 23.361s",
       "full rumor: 39.95s",
       "ring described: 1h31m8.467s",
       "ring push: 5m41.779s",
@@ -66,6 +66,28 @@ describe('bounds', () => {
   test('of cycles, by hand', () => {
     expect(spreadByCyclesUs(base, 1) / SECOND).toBeCloseTo(79.9, 1);
   });
+
+  // With k of n informed, each other peer learns in a cycle if it pulls from one of them, or one pushes to it.
+  // The chain takes these events as independent, and gives the chance that some peer still lacks the version.
+  test.each([2, 3, 8, 64].flatMap((peers) => [0, 0.2].map((loss) => [peers, loss])))(
+    'of push-pull is missed once in a million at most, by a Markov chain of %d peers with loss %d',
+    (peers, loss) => {
+      const q = (1 - loss) ** 3;
+      const cycles = spreadByCyclesUs({ ...base, peers, loss }, 3, 2) / base.t2Us;
+      let chances = Array.from({ length: peers + 1 }, (_, k) => Number(k === 1));
+      for (let cycle = 1; cycle <= cycles; cycle++) {
+        const next = chances.map(() => 0);
+        for (const [k, chance] of chances.entries()) {
+          const misses = (1 - (q * k) / (peers - 1)) * (1 - q / (peers - 1)) ** k;
+          for (let more = 0, ways = 1; k + more <= peers; ways *= (peers - k - more) / (more + 1), more++)
+            next[k + more] += chance * ways * (1 - misses) ** more * misses ** (peers - k - more);
+        }
+        chances = next;
+      }
+      expect(chances[peers]).toBeGreaterThan(1 - 1e-6);
+      expect(chances[peers]).toBeLessThan(1 + 1e-9);
+    },
+  );
 
   // 2 × 5 + 8 × (2 ln 8 + ln 10⁶) successes, each of which takes three periods among three neighbours.
   test('of hops, by hand', () => {
