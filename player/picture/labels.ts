@@ -17,7 +17,7 @@ import {
   type SceneLayout,
   straight,
 } from './scene-layout.ts';
-import { INVOLVED } from './weight.ts';
+import { CHOSEN, INVOLVED } from './weight.ts';
 
 const AROUND = [0.25, 0.75, 0.5, 0, 0.125, 0.375, 0.625, 0.875].map(heading);
 
@@ -38,6 +38,9 @@ const COSTS = {
 };
 
 const MAX_OPTIONAL_COST = 7;
+const NARROW_WIDTH = 60;
+/** From this ratio of their sizes, one node draws the eye from another. */
+const LARGER_RATIO = 1.3;
 /** A smaller ring has no room inside for a label. */
 const MIN_RADIUS_FOR_KEYS = 8;
 
@@ -136,6 +139,7 @@ function ratePosition(placed: PlacedNode, { x, y }: Point, far: number, layout: 
   const leader = straight(between(placed, end, Math.min(0.5, radius / distance(placed, end))), end);
   const isBesideOther = layout.nodes.some((other) => other !== placed && distanceToBox(box, other) < other.size + 1.1);
   const tangle = isBesideOther || isTangled(leader, placed, layout) ? COSTS.tangledLeader : 0;
+  if (mayLoseLabel(placed, layout) && (tangle > 0 || pointsElsewhere(box, leader, placed, layout))) return null;
   return {
     label,
     leader,
@@ -202,6 +206,21 @@ export function crossesRing(stretched: Box, ring: Ring): boolean {
     Math.max(ring.y - box.top, box.bottom - ring.y),
   );
   return distanceToBox(box, ring) < ring.radius && farthest > ring.radius;
+}
+
+/** In a narrow picture, a small node is better without its label than with one that is read as another's. */
+function mayLoseLabel(own: PlacedNode, { nodes, ring, viewport }: SceneLayout): boolean {
+  const isNarrow = !viewport.isTerminal && viewport.width < NARROW_WIDTH;
+  return isNarrow && ring === null && own.node.weight < CHOSEN && nodes.some((other) => isLarger(other, own));
+}
+
+const isLarger = (a: PlacedNode, b: PlacedNode) => a.size > LARGER_RATIO * b.size;
+
+/** Whether the leader line crosses another node, or the label is nearer to a larger one. */
+function pointsElsewhere(box: Box, leader: Curve, own: PlacedNode, { nodes }: SceneLayout): boolean {
+  const boxOf = ({ x, y, size }: PlacedNode) => widen({ left: x, right: x, top: y, bottom: y }, size);
+  const takesLabel = (other: PlacedNode) => isLarger(other, own) && distanceToBox(box, other) < distanceToBox(box, own);
+  return nodes.some((other) => other !== own && (crossesBox(leader, boxOf(other)) || takesLabel(other)));
 }
 
 /** Whether a leader line crosses a text, another leader line, or another important node. */

@@ -62,7 +62,7 @@ function shownIn(page: PageState, say: typeof tRun): readonly string[] {
 }
 
 /** What the page gets at each stop, and the config of the run. */
-function playRun(text: string): { frames: readonly PageState[]; config: unknown } {
+export function playRun(text: string): { frames: readonly PageState[]; config: unknown } {
   const recording = readRecording(new TextEncoder().encode(text), 'lesson');
   const { scenario: source, seed, overrides } = recording;
   const options = { file: source.file, systems, overrides, stored: true, ...(seed === null ? {} : { seed }) };
