@@ -93,6 +93,7 @@ test('a sequence diagram has the events of its lanes in order, and says when a l
       { kind: 'event', to: 0, text: expect.stringContaining('timeout') },
       { kind: 'message', from: 0, to: 1, sentAt: expect.stringMatching(/^24/) },
       { kind: 'event', to: 2, text: expect.stringContaining('committed') },
+      { kind: 'in flight', from: 0, to: 1, us: 27_560_000 },
     ],
   });
 });

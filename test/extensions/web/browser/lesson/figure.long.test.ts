@@ -27,7 +27,8 @@ describe.skipIf(executablePath === undefined)('the figures of a lesson', () => {
     ]);
     expect([await copiesIn(page, 0), await copiesIn(page, 1)]).toEqual([3, 1]);
     await goTo(page, 'Step 2');
-    await page.getByRole('region', { name: 'Sequence diagram' }).getByText('user1 → commission1').waitFor();
+    await page.getByRole('region', { name: 'Sequence diagram' }).getByText('user1 → commission1').first().waitFor();
+    await page.getByRole('region', { name: 'Sequence diagram' }).getByText('in flight').waitFor();
     await goTo(page, 'Exercise');
     await page.locator('.attempt svg').getByText('database').first().waitFor();
   });
