@@ -75,12 +75,11 @@ function thinOut(all: readonly BadRequest[], slotUs: number): readonly BadReques
   );
 }
 
-/** The span of churn begins with its last change. It would cover the whole timeline otherwise. */
+/** Churn that still goes on has no repair, and so no span. */
 export function listRepairSpans(incidents: readonly Incident[], nowUs: number): readonly RepairSpan[] {
   return incidents.flatMap((incident) => {
-    const { repair, repeats, beganUs, endedUs, repairedUs } = incident;
-    const fromUs = repeats ? endedUs : beganUs;
-    if (fromUs === null || (repair !== 'done' && repair !== 'open')) return [];
+    const { repair, beganUs: fromUs, repairedUs } = incident;
+    if (repair !== 'done' && repair !== 'open') return [];
     const text = `${nameIncident(incident)}: ${summarizeRepair(incident)}`;
     return { fromUs, untilUs: Math.max(fromUs, repairedUs ?? nowUs), isRepaired: repair === 'done', text };
   });

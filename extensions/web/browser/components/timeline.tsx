@@ -203,7 +203,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
       >
         {repairs.map(({ fromUs, untilUs, text }) => (
           <span
-            key={fromUs}
+            key={`${fromUs} ${text}`}
             className={fromUs > page.nowUs ? 'recovery ahead' : 'recovery'}
             title={tRun(text)}
             style={{ left: share(fromUs), width: share(untilUs - fromUs) }}
