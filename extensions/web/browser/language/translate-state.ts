@@ -9,6 +9,7 @@ import type { ShownRegion } from '../../../../player/picture/shown-split.ts';
 import type { RichText, SceneTable } from '../../../../sim/index.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { ENGLISH, language, t, tRun } from './t.ts';
+import { respaceThousands } from './translator.ts';
 
 export function translateState(page: PageState): PageState {
   if (language() === ENGLISH) return page;
@@ -108,7 +109,7 @@ export function translateRichText(words: RichText): RichText {
   const parts = translateParts(words);
   const english = plainText(words);
   const whole = tRun(english);
-  if (whole === english || words.includes(' → ') || whole === plainText(parts)) return parts;
+  if (whole === respaceThousands(english) || words.includes(' → ') || whole === plainText(parts)) return parts;
   return parts.reduce<RichText>((so, part) => (typeof part === 'string' ? so : applyColour(so, part)), [whole]);
 }
 

@@ -57,6 +57,7 @@ export class Translator {
     if (known === undefined) {
       const core = text.trim();
       known = /[a-z]/i.test(core) ? text.replace(core, () => this.matchPattern(core)) : text;
+      known = respaceThousands(known);
       if (this.cache.size >= MAX_CACHED) this.cache.clear();
       this.cache.set(text, known);
     }
@@ -84,6 +85,15 @@ export class Translator {
     return text ? interpolate(text, values) : null;
   }
 }
+
+/**
+ * `5,528` is a decimal in most languages, and so is `5.528` beside a time such as `1.5s`. All read a
+ * space between thousands alike. A quoted text is the user's, and stays.
+ */
+export const respaceThousands = (text: string) =>
+  text.replace(/".*?"|«.*?»|(?<![\w,.-])[1-9]\d{0,2}(?:,\d{3})+(?!,?\d)/g, (part) =>
+    /^\d/.test(part) ? part.replaceAll(',', '\u00a0') : part,
+  );
 
 /** A key such as `constructor` must not be found on the prototype. */
 const getOwn = (section: TranslationFile['page'], key: string) =>

@@ -13,8 +13,8 @@ export function Comparison({ state }: { readonly state: PlayState }) {
   const row = (name: string, textOf: (run: FinishedRun) => string, className?: string) => (
     <tr key={name} className={className}>
       <th scope="row">{name}</th>
-      <td>{before && textOf(before)}</td>
-      <td>{now === null ? '…' : textOf(now)}</td>
+      <td>{before && tRun(textOf(before))}</td>
+      <td>{now === null ? '…' : tRun(textOf(now))}</td>
     </tr>
   );
   return (

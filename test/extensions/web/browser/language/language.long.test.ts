@@ -76,6 +76,18 @@ describe('the translation files', () => {
     }
   });
 
+  it.each(shipped)('%s translates a request that fails', (code, translations) => {
+    setLanguage(code, translations);
+    const texts = [
+      'gave up',
+      'lost message',
+      'gave up after 4 retries: no node responded, but it may have been executed',
+    ];
+    expect(texts.map(tRun).join()).not.toMatch(/gave|lost|retries|responded|executed/);
+    const news = readFileSync('scenarios/lessons/06-not-noticed-yet.recording', 'utf8');
+    expect(leftInPictures(news, translations)).toEqual([]);
+  });
+
   it.each(shipped)('%s counts the crashed peers in the facts of a ring', (code, translations) => {
     setLanguage(code, translations);
     const scene = { marks: [], arrows: [], now: [], detail: [], facts: [[['2 crashed', 'quiet']]] };
@@ -185,7 +197,7 @@ describe('a text', () => {
     setLanguage('es', all.get('es') ?? null);
     expect(['1 member', '1,000 members', ' in sport, by key', 'board members', 'who has $&.txt?'].map(tRun)).toEqual([
       '1 miembro',
-      '1,000 miembros',
+      '1\u00a0000 miembros',
       ' en sport, de key',
       'board members',
       '¿quién tiene $&.txt?',
@@ -208,6 +220,18 @@ describe('a text', () => {
       'La proporción de búsquedas correctas debe ser al menos 95%.',
       '«ninguna sospecha falsa» deja de cumplirse en 11.769s: n0 sospecha de n4, que está vivo.',
     ]);
+  });
+
+  it('has no comma between thousands, unless the user wrote it', () => {
+    speak({ run: { sent: 'enviados' } });
+    expect(['5,528', '1,234,567.5/s', 'read "1,000 ways"', '3,14', 'n1,200'].map(tRun)).toEqual([
+      '5\u00a0528',
+      '1\u00a0234\u00a0567.5/s',
+      'read "1,000 ways"',
+      '3,14',
+      'n1,200',
+    ]);
+    expect(translateRichText(['5,528 ', ['sent', 'right']])).toEqual(['5\u00a0528 ', ['enviados', 'right']]);
   });
 
   it('keeps its colours when the order of its words changes', () => {
