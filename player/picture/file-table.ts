@@ -58,6 +58,11 @@ export function divideFiles({ rows }: ShownFiles): Record<'full' | 'brief', read
   return { full, brief: rows.slice(full.length) };
 }
 
+/** The number of stored files that have no row. */
+export function countUnlisted({ count, rows }: ShownFiles): number {
+  return count - rows.filter(({ state }) => state !== 'not stored').length;
+}
+
 /** `key 30, latest v2` */
 export function describeFile({ key, state, version }: SceneFile): RichText {
   const place = [`key ${key}`, 'sought'] as const;

@@ -41,7 +41,7 @@ p { margin: 8px 0; color: var(--second); }
 .study-plots { display: flex; flex-wrap: wrap; gap: 0 32px; }
 figure { max-width: 100%; margin: 0; overflow: auto hidden; }
 figure h2 a { margin-left: 8px; font-size: 14px; font-weight: 400; }
-svg { display: block; }
+svg { display: block; max-width: 100%; height: auto; }
 table { width: auto; margin: 16px 0; border-block: 2px solid; font-variant-numeric: tabular-nums; }
 tbody { border-block: 1px solid; }
 tr + tr { border-top: 1px solid color-mix(in srgb, currentColor 15%, transparent); }

@@ -1,5 +1,6 @@
 /** The table of a ring's files, and the button that shows or hides it. */
 import {
+  countUnlisted,
   describeFile,
   describeHolders,
   divideFiles,
@@ -50,6 +51,7 @@ export function FileTable({ page: { scene, peers, lesson }, room, act }: FileTab
   );
   const nameOf = (address: number) => peers[address]?.name ?? `#${address}`;
   const { full = [], brief = [] } = files ? divideFiles(files) : {};
+  const unlisted = files ? countUnlisted(files) : 0;
   return (
     <>
       {files !== undefined && (
@@ -103,6 +105,7 @@ export function FileTable({ page: { scene, peers, lesson }, room, act }: FileTab
               </tbody>
             </table>
           )}
+          {unlisted > 0 && <p className="hint">{t('{n} more not shown', { n: unlisted })}</p>}
         </section>
       )}
       {button}

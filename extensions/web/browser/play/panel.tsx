@@ -108,11 +108,15 @@ interface SliderProps {
   readonly onMove: (position: number) => void;
 }
 
+/** With more characters, a value leaves no room for the name in half of a phone's width. */
+const LONG_VALUE = 12;
+
 function Slider({ control, position, isLocked, onMove }: SliderProps) {
   const id = useId();
   const label = labelAt(control, position);
+  const isWide = control.positions.some((_, index) => labelAt(control, index).length > LONG_VALUE);
   return (
-    <div className="slider">
+    <div className={isWide ? 'slider wordy' : 'slider'}>
       <label htmlFor={id}>{t(control.name)}</label>
       <b aria-hidden="true">{label}</b>
       {/* A value that the control does not have is shown left of all others, until the control moves. */}

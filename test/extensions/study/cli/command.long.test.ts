@@ -214,6 +214,18 @@ describe('a study', () => {
     await closeTabs();
   });
 
+  test.skipIf(executablePath === undefined)('has plots that fit the screen of a phone', async () => {
+    const context = await (await sharedBrowser()).newContext({ viewport: { width: 390, height: 844 } });
+    const page = await context.newPage();
+    await page.goto(pathToFileURL(join(one, 'report.html')).href);
+    const plot = page.locator('figure > svg').first();
+    const { x, width } = await plot.boundingBox();
+    expect(x + width).toBeLessThanOrEqual(390);
+    // Without it, a narrower plot would be cut off.
+    expect(await plot.getAttribute('viewBox')).not.toBeNull();
+    await closeTabs();
+  });
+
   test('has the numbers for another measure already', async () => {
     await inShell(
       async (shell) => {

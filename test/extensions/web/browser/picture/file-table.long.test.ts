@@ -44,3 +44,12 @@ test.skipIf(executablePath === undefined)(
     await table.waitFor();
   },
 );
+
+test.skipIf(executablePath === undefined)('the table lists or counts each of 100 files', async () => {
+  const tab = await newTab(await sharedBrowser());
+  await open(tab, await written('scenarios/start/chord.yaml', folder), '#0:10');
+  await tab.page.keyboard.press('F');
+  const table = tab.page.getByRole('region', { name: 'Files' });
+  const more = await table.getByText(/^\d+ more not shown$/).innerText();
+  expect((await table.locator('.in-full, .in-brief tbody tr').count()) + Number.parseInt(more, 10)).toBe(100);
+});
