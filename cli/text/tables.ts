@@ -11,10 +11,10 @@ import {
   nameClass,
   type RequestRow,
 } from '../../sim/report/requests.ts';
-import { type Align, pad, paragraph, type ReportLayout, table, widthOf, wrapText } from './layout.ts';
+import { type Align, type Layout, pad, paragraph, type ReportLayout, table, widthOf, wrapText } from './layout.ts';
 import { describeMeasuredTime } from './values.ts';
 
-export function incidentLines(report: Report, { palette, width }: ReportLayout): readonly string[] {
+export function incidentLines(report: Report, { palette, width }: Layout): readonly string[] {
   const { head, rows } = formatIncidents(report);
   if (rows.length === 0) return [];
   const hasEnds = report.incidents.some(({ endedUs }) => endedUs !== null);

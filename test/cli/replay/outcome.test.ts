@@ -37,3 +37,11 @@ test('the heading of a scenario without a title is its file name, in its own cas
   await sim(['untitled.yaml', '--record', 'r.json'], { env });
   expect((await sim(['replay', 'r.json', '--no-tui'], { env })).out).toMatch(/^untitled\.yaml\n/);
 });
+
+test('a replay prints the table of faults that the report of its run had', async () => {
+  const scenario = 'system: greeters\nduration: 4s\nfaults: { at: 2s, crash: greeter-1 }\n';
+  writeFileSync(join(env.INIT_CWD, 'crash.yaml'), scenario);
+  const { out } = await sim(['crash.yaml', '--record', 'crash.recording'], { env });
+  const [table] = /^Faults .*\n +crash greeter-1 +2s .*$/m.exec(out);
+  expect((await sim(['replay', 'crash.recording', '--no-tui'], { env })).out).toContain(table);
+});
