@@ -11,6 +11,9 @@ import { listWindows, measuredTime } from '../../scenario/measured.ts';
 import type { TimeWindow } from '../../scenario/plan.ts';
 import { RunReader, type SnapshotOf } from '../part.ts';
 
+/** A share of a message is a multiple of one in this many. Sums are then exact, however windows divide them. */
+const GRAINS = 0x100_0000;
+
 export class CausedTraffic<P extends ProtocolTypes> extends RunReader<P> implements Observer<P> {
   private readonly traffic = Object.values(this.run.plan.system.metrics).find(({ traffic }) => traffic)?.traffic;
   private readonly messages = (this.run.plan.system.messages ?? {}) as MessageTable;
@@ -36,7 +39,10 @@ export class CausedTraffic<P extends ProtocolTypes> extends RunReader<P> impleme
     const now = this.findPeriod(run.nowUs);
     const causesUs = now === 0 ? [] : traffic.listCausesUs(message, { world: run.world, judged: run.judgeState });
     if (causesUs.length === 0) counts[now]++;
-    for (const us of causesUs) counts[this.findPeriod(us)] += 1 / causesUs.length;
+    for (const [index, us] of causesUs.entries()) {
+      const grains = Math.floor((GRAINS + index) / causesUs.length);
+      counts[this.findPeriod(us)] += grains / GRAINS;
+    }
   }
 
   /** The run may be played out, and what is caused then is not a part of it. */

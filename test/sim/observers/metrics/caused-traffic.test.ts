@@ -22,3 +22,13 @@ test.each([
   const run = simulate(gossip, { ...SCENARIO, ...more }).finish();
   expect(run.metric('traffic per site')).toBeCloseTo(5 * (1 - run.metric('residue')));
 });
+
+test.each([1, 2, 3, 4])('a further window changes no digit of the whole traffic, with seed %d', (seed) => {
+  const scenario = { seed, nodes: 12, duration: '40s', variant: 'hardened', config: { t1: '3s' } };
+  const measure = (more) =>
+    simulate(gossip, { ...scenario, ...more })
+      .finish()
+      .metric('traffic per site');
+  const expected = ['7s', '19s'].map((from) => ({ 'traffic per site': { 'at least': 0, from } }));
+  expect(measure({ expect: expected })).toBe(measure({}));
+});
