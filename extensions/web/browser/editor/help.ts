@@ -21,7 +21,8 @@ export function completionSource(assistant: Assistant): CompletionSource {
     // The worker is restarted if it takes too long, and the list of errors says so.
     const found = await assistant.call({ kind: 'complete', text: state.doc.toString(), offset: pos }).catch(() => null);
     // No automatic completion on an empty line, so that Enter still inserts a line break.
-    if (found === null || (found.from === pos && !explicit)) return null;
+    // After null, CodeMirror would not ask again for what was typed while the worker was busy.
+    if (found === null || (found.from === pos && !explicit)) return { from: pos, options: [] };
     const options = found.options.map((option, index) => ({ ...toCompletion(option, index), from: found.from }));
     return { from: found.from, to: found.to, options, validFor: /^[a-z -]*$/i };
   };

@@ -246,6 +246,23 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     expect(await page.locator('.cm-line').count()).toBe(typed === line ? 4 : 3);
   });
 
+  it('completes a word that was typed while a slow worker still had an earlier request', async () => {
+    await replaceText('system: chord\nconfig:\n  routing:');
+    await page.evaluate(`{
+      const post = Worker.prototype.postMessage;
+      Worker.prototype.postMessage = function (...args) { setTimeout(() => post.apply(this, args), 900) };
+      globalThis.hurry = () => void (Worker.prototype.postMessage = post);
+    }`);
+    try {
+      await page.keyboard.type(' ');
+      await page.waitForTimeout(300);
+      await page.keyboard.type('recur');
+      await page.getByRole('option', { name: /^recursive/ }).waitFor();
+    } finally {
+      await page.evaluate('hurry()');
+    }
+  });
+
   it.each(eachNth(5, readdirSync('scenarios/start')))(
     'saves the run of %s, if that is typed key by key',
     async (name) => {
