@@ -18,7 +18,7 @@ test.each([
   ['gossip', 'config: { strategy: rumor, publishers: 1 }'],
 ])('a step and each panel of a large network read a part of it: %s %s', (system, more) => {
   const { plan, scenario } = loadText(`system: ${system}\nnodes: ${NODES}\nduration: 1h\n${more}`);
-  const parts = more === WITHOUT_SCENE ? { scene: undefined, view: () => null } : {};
+  const parts = more === WITHOUT_SCENE ? { scene: undefined } : {};
   const { session, press, screen } = openDashboard(
     { ...plan, system: { ...plan.system, ...parts } },
     { scenario, size: { columns: 120, rows: 40 } },

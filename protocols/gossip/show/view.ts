@@ -1,5 +1,5 @@
 /** The view model: known versions, how an update spreads, and messages. */
-import type { Address, ProcessView, ViewFocus } from '../../../sim/protocol.ts';
+import type { Address, ProcessView } from '../../../sim/protocol.ts';
 import { addressesIn, get, has, sizeOf } from '../../common/trie.ts';
 import { find } from '../by-origin.ts';
 import { EMPTY_HISTORY, findVersionIndex, MILESTONES, type OriginHistory } from '../judge/ground-truth.ts';
@@ -11,7 +11,6 @@ import { UNPUBLISHED, versionText } from '../metadata.ts';
 import type { GossipTypes, GossipWorld } from '../types.ts';
 
 export interface GossipView {
-  readonly strategy: string;
   readonly peers: readonly PeerView[];
   readonly matrix: Matrix;
   /** For each column of the matrix: how far the newest version has spread. */
@@ -22,8 +21,6 @@ export interface GossipView {
 
 export interface PeerView {
   readonly address: Address;
-  readonly name: string;
-  readonly status: 'up' | 'paused' | 'down' | 'gone';
   /** The files in its folder. */
   readonly folder: readonly string[];
   /** The files that its newest version names. */
@@ -72,7 +69,6 @@ export interface UpdateView {
 }
 
 export interface MessageView {
-  readonly from: Address;
   readonly to: Address;
   /** What it carries. */
   readonly versions: readonly { readonly origin: Address; readonly version: string }[];
@@ -80,10 +76,6 @@ export interface MessageView {
 
 /** The greatest number of rows, and of columns. */
 export const MAX_MATRIX_SIDE = 64;
-
-export function view(world: GossipWorld, judgeState: JudgeState, focus: ViewFocus): GossipView {
-  return viewWith(world, judgeState, focus.selected ?? 0, []);
-}
 
 /** The view of a window of peers around `around`, and of the peers in `more`. */
 export function viewWith(
@@ -102,11 +94,10 @@ export function viewWith(
   const truths = origins.map((origin) => get(judgeState.origins, origin) ?? EMPTY_HISTORY);
   const cells = shown.map((row) => origins.map((origin, i) => makeCell(world, row, origin, truths[i])));
   return {
-    strategy: world.config.strategy,
     peers: shown.map((address) => peerView(world.process(address))),
     matrix: { rows: shown, columns: origins, cells },
     updates: origins.map((origin) => updateView(world, judgeState, origin)),
-    talk: flying.map(({ from, to, message }) => ({ from, to, versions: versionsIn(message) })),
+    talk: flying.map(({ to, message }) => ({ to, versions: versionsIn(message) })),
   };
 }
 
@@ -164,8 +155,8 @@ function updateView(world: GossipWorld, judgeState: JudgeState, origin: Address)
   };
 }
 
-function peerView({ address, name, status, state }: ProcessView<GossipTypes>): PeerView {
-  return { address, name, status, folder: state.folder, published: state.own.files };
+function peerView({ address, state }: ProcessView<GossipTypes>): PeerView {
+  return { address, folder: state.folder, published: state.own.files };
 }
 
 function versionsIn(message: GossipMessage): MessageView['versions'] {

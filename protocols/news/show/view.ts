@@ -65,10 +65,6 @@ export interface Headline extends Pick<NewsRow, 'id' | 'area' | 'author' | 'text
 
 const MAX_HEADLINES = 60;
 
-export function view(world: World<NewsTypes>, judgeState: JudgeState): NewsView {
-  return viewCluster(world, judgeState);
-}
-
 /** @param only the clients to read. Default: all. */
 export function viewCluster(world: World<NewsTypes>, judgeState: JudgeState, only?: ReadonlySet<Address>): NewsView {
   const { tables } = judgeState;

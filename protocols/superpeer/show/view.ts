@@ -4,7 +4,6 @@ import { addressesIn, entriesOf, has, sizeOf } from '../../common/trie.ts';
 import { allAddresses, type ProcessPicture } from '../../common/world.ts';
 import { type SuperpeerWorld, servesNow } from '../judge/ground-truth.ts';
 import type { JudgeState } from '../judge/state.ts';
-import { groupOf } from '../setup/config.ts';
 import type { Phase } from '../state.ts';
 
 export interface SuperpeerView {
@@ -18,7 +17,6 @@ export interface SuperpeerView {
 }
 
 export interface SuperpeerPicture extends ProcessPicture {
-  readonly group: number;
   /** The other superpeers of its configuration. */
   readonly others: readonly { readonly superpeer: Address; readonly active: boolean }[];
   /** The peers in its index. */
@@ -35,8 +33,6 @@ export interface PeerPicture extends ProcessPicture {
 }
 
 export interface IndexPicture {
-  readonly superpeer: Address;
-  readonly name: string;
   readonly entries: readonly {
     readonly resource: string;
     readonly peers: readonly { readonly address: Address; readonly name: string; readonly serves: boolean }[];
@@ -65,7 +61,6 @@ export function view(
         const others = state.others.map(({ superpeer, active }) => ({ superpeer, active }));
         superpeers.push({
           ...who,
-          group: groupOf(world.config, address),
           others,
           peers:
             only && only.length < sizeOf(state.registrations)
@@ -105,7 +100,7 @@ export function isDark(address: Address, world: SuperpeerWorld): boolean {
 
 function selectedIndex(world: SuperpeerWorld, focus: ViewFocus, holders: number): IndexPicture | null {
   if (focus.selected === null) return null;
-  const { address, name, state } = world.process(focus.selected);
+  const { state } = world.process(focus.selected);
   if (state.role !== 'superpeer') return null;
   const entries = entriesOf(state.index.byKey).map(([key, held]) => ({
     resource: String(key),
@@ -116,5 +111,5 @@ function selectedIndex(world: SuperpeerWorld, focus: ViewFocus, holders: number)
     })),
   }));
   entries.sort((a, b) => (a.resource < b.resource ? -1 : 1));
-  return { superpeer: address, name, entries };
+  return { entries };
 }

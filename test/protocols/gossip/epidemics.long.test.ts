@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { gossip } from '../../../protocols/gossip/index.ts';
 import type { JudgeState } from '../../../protocols/gossip/judge/state.ts';
 import { type GossipMessage, MESSAGES } from '../../../protocols/gossip/messages.ts';
+import { viewWith } from '../../../protocols/gossip/show/view.ts';
 import type { GossipTypes } from '../../../protocols/gossip/types.ts';
 import { planOf, type RunSummary, SECOND, Simulation } from '../../../sim/index.ts';
 import { isFull } from '../../support/long.ts';
@@ -134,7 +135,7 @@ describe('a peer that learns an update in one round spreads it from the next rou
 
 test.runIf(isFull)('the curve of coverage is an S: slow, steep, slow', () => {
   const { simulation } = epidemic({ strategy: 'push' }, { seconds: 40 });
-  const [update] = gossip.view(simulation.world, simulation.judged as JudgeState, { selected: null }).updates;
+  const [update] = viewWith(simulation.world, simulation.judged as JudgeState, 0, []).updates;
   const afterUs = (share: number) => update.curve.find((point) => point.share === share)?.afterUs ?? Number.NaN;
   const [first, middle, end] = [afterUs(0.05), afterUs(0.95) - afterUs(0.05), afterUs(1) - afterUs(0.95)];
   expect(first).toBeGreaterThan(5 * SECOND);

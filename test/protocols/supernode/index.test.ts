@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { supernode } from '../../../protocols/supernode/index.ts';
 import { hashContent } from '../../../protocols/supernode/resources.ts';
+import { viewGroup } from '../../../protocols/supernode/show/view.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
 import { isLong, runs } from '../../support/long.ts';
 import { fc, test as property } from '../../support/property.ts';
@@ -134,7 +135,7 @@ describe("the original's demonstration", () => {
     const add = (node: string, resource: string) => operation('addResource', node, { resource, content: 'la la la' });
     const actions = [at(5 * SECOND, add('node-1', 'lala.mp3')), at(6 * SECOND, add('node-2', 'copy.mp3'))];
     const { simulation, judged } = run({ ...quiet, actions });
-    const [picture] = supernode.view(simulation.world, judged, { selected: null }).supernodes;
+    const [picture] = viewGroup(simulation.world, judged, { selected: null }).supernodes;
     const both = picture.index.find(({ id }) => id === hashContent('la la la'));
     expect(both?.locations.map(({ node }) => simulation.world.process(node).name)).toEqual(['node-1', 'node-2']);
   });

@@ -91,7 +91,6 @@ function expectPresentable<P extends ProtocolTypes, J>(
     arrows: world.inFlight().map(({ from, to, message }) => arrowOf(from, to, message)),
   });
   const shown = {
-    view: system.view(world, judged, focus as never),
     scene: system.scene?.(world, judged, focus),
     seenBy: system.seenBy?.(world, selected),
     inspector: system.describe?.state?.(world.process(selected).state),

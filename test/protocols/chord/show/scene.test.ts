@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { plainText } from '../../../../player/picture/legend.ts';
 import { chord } from '../../../../protocols/chord/index.ts';
+import { viewRing } from '../../../../protocols/chord/show/view.ts';
 import type { ChordTypes, Operation } from '../../../../protocols/chord/types.ts';
 import type { Arrow, Scene, SceneFocus, ViewFocus } from '../../../../sim/protocol.ts';
 import { sections } from '../../../support/protocols/words.ts';
@@ -31,7 +32,7 @@ function sceneOf(moment: Moment, focus: Partial<SceneFocus<ChordTypes>> = {}, id
 
 function viewOf(moment: Moment, focus: Partial<ViewFocus> = {}, ids = GIVEN_IDS) {
   const { world, judged } = worldOf(ids, moment);
-  return chord.view(world, judged, { selected: null, ...focus });
+  return viewRing(world, judged, { selected: null, ...focus });
 }
 
 function arrow(to: number, kind = 'nextHop', fate: Arrow['fate'] = 'arrived'): Arrow {

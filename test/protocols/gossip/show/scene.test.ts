@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../../../protocols/gossip/index.ts';
+import { viewWith } from '../../../../protocols/gossip/show/view.ts';
 import type { GossipOperation, GossipOutcome, GossipTypes } from '../../../../protocols/gossip/types.ts';
 import { type Arrow, type InFlight, type OperationRecord, type SceneFocus, SECOND } from '../../../../sim/index.ts';
 import { focusOn, recordOf } from '../../../support/protocols/stub-world.ts';
@@ -12,7 +13,7 @@ type Focus = Partial<SceneFocus<GossipTypes>>;
 const sceneOf = ({ world, judged }: JudgeFixture, some: Focus = {}) =>
   gossip.scene!(world, judged, focusOn(world, some));
 const viewOf = ({ world, judged }: JudgeFixture, selected: number | null = null) =>
-  gossip.view(world, judged, { selected });
+  viewWith(world, judged, selected ?? 0, []);
 const followedIn = (fixture: JudgeFixture, some: Focus = {}) =>
   sceneOf(fixture, some).axis?.find((one) => one.isFollowed)?.label;
 /** The cells of the first column. */

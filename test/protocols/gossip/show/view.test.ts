@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { gossip } from '../../../../protocols/gossip/index.ts';
 import type { JudgeState } from '../../../../protocols/gossip/judge/state.ts';
-import { MAX_MATRIX_SIDE } from '../../../../protocols/gossip/show/view.ts';
+import { MAX_MATRIX_SIDE, viewWith } from '../../../../protocols/gossip/show/view.ts';
 import type { GossipTypes } from '../../../../protocols/gossip/types.ts';
 import { MINUTE, planOf, SECOND, Simulation } from '../../../../sim/index.ts';
 import { crash } from '../../../support/protocols/runs.ts';
@@ -17,11 +17,11 @@ describe('the view', () => {
   });
   const simulation = new Simulation<GossipTypes>(plan);
   simulation.runUntil(90 * SECOND);
-  const seen = () => gossip.view(simulation.world, simulation.judged as JudgeState, { selected: null });
+  const seen = () => viewWith(simulation.world, simulation.judged as JudgeState, 0, []);
 
   test('shows which peer knows which version', () => {
     const { matrix, peers } = seen();
-    expect(peers.map(({ name, status }) => `${name} ${status}`)).toEqual(['n0 up', 'n1 up', 'n2 up', 'n3 down']);
+    expect(peers.map(({ address }) => address)).toEqual([0, 1, 2, 3]);
     expect(matrix.rows).toEqual([0, 1, 2, 3]);
     expect(matrix.columns).toEqual([0, 1, 2, 3]);
     expect(matrix.cells[0][0]).toMatchObject({ kind: 'own' });
@@ -47,18 +47,18 @@ describe('the view', () => {
     const view = seen();
     expect(JSON.parse(JSON.stringify(view))).toEqual(view);
     const fresh = new Simulation<GossipTypes>(plan);
-    expect(gossip.view(fresh.world, fresh.judged as JudgeState, { selected: null }).updates).toEqual([]);
+    expect(viewWith(fresh.world, fresh.judged as JudgeState, 0, []).updates).toEqual([]);
   });
 
   test('shows a window around the selected peer', () => {
     const large = new Simulation<GossipTypes>(planOf(gossip, { nodes: 150, durationUs: MINUTE }));
     large.runUntil(40 * SECOND);
-    for (const selected of [null, 0, 75, 149]) {
-      const { matrix } = gossip.view(large.world, large.judged as JudgeState, { selected });
+    for (const selected of [0, 75, 149]) {
+      const { matrix } = viewWith(large.world, large.judged as JudgeState, selected, []);
       expect(matrix.rows).toHaveLength(MAX_MATRIX_SIDE);
-      expect(matrix.rows).toContain(selected ?? 0);
+      expect(matrix.rows).toContain(selected);
       expect(matrix.columns).toHaveLength(MAX_MATRIX_SIDE);
-      expect(matrix.columns).toContain(selected ?? 0);
+      expect(matrix.columns).toContain(selected);
     }
   });
 
@@ -68,8 +68,8 @@ describe('the view', () => {
     );
     few.runUntil(40 * SECOND);
     const columns = new Set<string>();
-    for (const selected of [null, 100, 149]) {
-      const { matrix } = gossip.view(few.world, few.judged as JudgeState, { selected });
+    for (const selected of [0, 100, 149]) {
+      const { matrix } = viewWith(few.world, few.judged as JudgeState, selected, []);
       expect(matrix.columns).toHaveLength(2);
       expect(matrix.cells.every((row) => row.length === 2)).toBe(true);
       columns.add(String(matrix.columns));

@@ -5,6 +5,7 @@ import type { Outcome } from '../../../../protocols/news/database/statements.ts'
 import { keysOf } from '../../../../protocols/news/database/tables.ts';
 import { news } from '../../../../protocols/news/index.ts';
 import type { JudgeState } from '../../../../protocols/news/judge/state.ts';
+import { viewCluster } from '../../../../protocols/news/show/view.ts';
 import type { NewsTypes } from '../../../../protocols/news/types.ts';
 import { type Arrow, planOf, type SceneFocus, SECOND, Simulation } from '../../../../sim/index.ts';
 import { isLong } from '../../../support/long.ts';
@@ -13,7 +14,7 @@ import { focusOn, recordOf } from '../../../support/protocols/stub-world.ts';
 import { ALL, JudgeHarness, PUBLISH, shown, UNREAD } from '../judge/harness.ts';
 import { everything } from '../runs.ts';
 
-const viewOf = ({ world, judged }: JudgeHarness) => news.view(world, judged, { selected: null });
+const viewOf = ({ world, judged }: JudgeHarness) => viewCluster(world, judged);
 const sceneOf = ({ world, judged }: JudgeHarness, some: Partial<SceneFocus<NewsTypes>> = {}) =>
   news.scene!(world, judged, focusOn(world, some));
 const markOf = (harness: JudgeHarness, name: string) =>
@@ -159,7 +160,7 @@ describe('the picture of a run', () => {
     );
     simulation.runUntil(20 * SECOND);
     const judged = simulation.judged as JudgeState;
-    const picture = news.view(simulation.world, judged, { selected: 0 });
+    const picture = viewCluster(simulation.world, judged);
     expect(picture.databases).toMatchObject([{ name: 'database', duty: 'primary', queue: 0 }]);
     expect(picture.agents.map(({ name }) => name)).toEqual(['agent1', 'agent2']);
     expect(picture.commissions.map(({ name, replicas }) => [name, replicas.map(({ status }) => status)])).toEqual([

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { supernode } from '../../../../protocols/supernode/index.ts';
+import { viewGroup } from '../../../../protocols/supernode/show/view.ts';
 import { planOf, SECOND, Simulation } from '../../../../sim/index.ts';
 import { at, crash, operation } from '../../../support/protocols/runs.ts';
 import { DEMONSTRATION, idFor, nodesWith } from '../runs.ts';
@@ -14,7 +15,7 @@ function pictureAt(us: number, selected: number | null = null) {
   });
   const simulation = new Simulation(plan);
   simulation.runUntil(us);
-  return supernode.view(simulation.world, simulation.judged as never, { selected });
+  return viewGroup(simulation.world, simulation.judged as never, { selected });
 }
 
 describe('the picture', () => {
@@ -45,7 +46,7 @@ describe('the picture', () => {
     expect(JSON.parse(JSON.stringify(picture))).toEqual(picture);
   });
 
-  test('shows the searches and the datagrams of the group', () => {
+  test('shows the searches that wait for the group', () => {
     // Found in its own index, film.avi would not be asked of the group: so node 3 is asked for what only node 2 has.
     const plan = planOf(supernode, {
       ...DEMONSTRATION,
@@ -55,13 +56,9 @@ describe('the picture', () => {
     });
     const simulation = new Simulation(plan);
     simulation.runUntil(8.16 * SECOND);
-    const { travelling, searches } = supernode.view(simulation.world, simulation.judged as never, { selected: null });
+    const { searches } = viewGroup(simulation.world, simulation.judged as never, { selected: null });
     expect(searches).toEqual([
       { supernode: 0, left: 0.99, files: [{ id: idFor('missing.txt'), name: 'missing.txt' }] },
-    ]);
-    expect(travelling.map(({ from, to, progress, wire }) => [from, to, progress, wire?.code])).toEqual([
-      [0, 0, 0.5, 20],
-      [0, 1, 0.5, 20],
     ]);
   });
 });

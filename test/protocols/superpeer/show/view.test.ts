@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { superpeer } from '../../../../protocols/superpeer/index.ts';
+import { view } from '../../../../protocols/superpeer/show/view.ts';
 import { planOf, SECOND, Simulation } from '../../../../sim/index.ts';
 import { at, crash, operation } from '../../../support/protocols/runs.ts';
 import { peers } from '../runs.ts';
@@ -20,7 +21,7 @@ function pictureAt(us: number, selected: number | null = null) {
     }),
   );
   simulation.runUntil(us);
-  const picture = superpeer.view(simulation.world, simulation.judged as never, { selected });
+  const picture = view(simulation.world, simulation.judged as never, { selected });
   expect(JSON.parse(JSON.stringify(picture))).toEqual(picture);
   return picture;
 }
@@ -46,7 +47,7 @@ describe('the picture', () => {
 
   test('shows the index of the selected superpeer', () => {
     const film = [{ resource: 'film', peers: [{ address: 6, name: 'peer-2', serves: true }] }];
-    expect(pictureAt(7 * SECOND, 1).index).toEqual({ superpeer: 1, name: 'superpeer-2', entries: film });
+    expect(pictureAt(7 * SECOND, 1).index).toEqual({ entries: film });
     expect(pictureAt(7 * SECOND, 6).index).toBeNull();
     expect(pictureAt(7 * SECOND).index).toBeNull();
   });
