@@ -1,7 +1,7 @@
 /** A plot of each gauge over time. The outline's values, from the unchanged run, are grey. */
 
 import { type PointerEvent, useState } from 'react';
-import { hasStayedZero, lacksSubject } from '../../../../player/view/gauges.ts';
+import { lacksSubject } from '../../../../player/view/gauges.ts';
 import type { Gauge } from '../../../../player/view/view-model.ts';
 import { maxOf } from '../../../../sim/base/collections.ts';
 import { formatValue } from '../../../../sim/base/format.ts';
@@ -30,7 +30,7 @@ export function Gauges({ page, outline, act }: GaugesProps) {
       {gauges.map((gauge) => {
         const { name, definition } = gauge;
         const whole = outline?.gauges.find((each) => each.name === name) ?? gauge;
-        if (lacksSubject(whole, outline?.gauges ?? gauges) || [whole, gauge].every(hasStayedZero)) return null;
+        if (lacksSubject(whole, outline?.gauges ?? gauges)) return null;
         const max = Math.max(0, maxOf([...whole.values, ...gauge.values].filter(Number.isFinite)));
         const toPoints = ({ timesUs, values }: Gauge) =>
           values

@@ -134,7 +134,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
   });
 
   it('metrics have gaps, and what lies ahead comes from the first run', async () => {
-    const gauges = [gauge('members', [1, 2.34567]), gauge('share', [0.5, Number.NaN], 'ratio'), gauge('none', [])];
+    const gauges = [gauge('members', [1, 2.34567]), gauge('share', [0, Number.NaN], 'ratio'), gauge('none', [])];
     const outline = { gauges: [gauge('other', [9]), gauge('members', [1, 3, Number.NaN, 4])] };
     await harness.look('now', 'components/gauges Gauges', { page: { ...page, gauges, nowUs: 20e6 }, outline, act });
     for (const x of [300, 550, 750]) {
