@@ -1,18 +1,20 @@
 /** `run --vary` with several runs: in the dashboard, as a table, or as JSON. */
 
 import { requireExtension } from '../../loader/context.ts';
-import type { LoadedExperiment } from '../../loader/experiment.ts';
+import type { LoadedExperiment, VariedSource } from '../../loader/experiment.ts';
 import { InputError } from '../../loader/process/errors.ts';
 import { withRunErrors } from '../../loader/process/run-errors.ts';
-import { type Attempt, Runs } from '../../player/side-by-side/runs.ts';
+import { type Attempt, type Experiment, Runs } from '../../player/side-by-side/runs.ts';
 import { sumOf } from '../../sim/base/collections.ts';
 import { reportOf } from '../../sim/report/report.ts';
 import type { RunOptions } from '../commands/running.ts';
+import { dashboardFiles, reportRecorded } from '../dashboard/files.ts';
 import { wantsDashboard } from '../dashboard/open.ts';
+import { incompleteLines } from '../files/incomplete.ts';
 import { Outputs } from '../files/outputs.ts';
 import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
-import type { Shell } from '../shell/shell.ts';
+import { printLines, type Shell } from '../shell/shell.ts';
 import { isColoured } from '../shell/terminal.ts';
 import { playAll } from './drive.ts';
 import { printComparison } from './side-by-side-table.ts';
@@ -42,20 +44,21 @@ export async function runSideBySide(loaded: LoadedExperiment, options: RunOption
     const chosen = factors.map((name) => `--vary ${name}=${sources[0].levels[name]}`).join(' ');
     throw new InputError(`--${refused} works with one run only\n  hint: choose one, as with ${chosen}`);
   }
-  const page = await new Outputs(options, shell).reserve('--page', options.page, 'page');
-  const experiment = { title: sources[0].title, factors, runs: sources.map(toRun) };
+  const outputs = new Outputs(options, shell);
+  const page = await outputs.reserve('--page', options.page, 'page');
+  const experiment = { title: sources[0].title, factors, runs: sources };
   const attempt: Attempt = (index, work) =>
     withRunErrors({ seed: sources[index].plan.seed }, sources[index].file, work);
-  const isShown = wantsDashboard(options, shell);
-  const { runs, ending } = isShown
-    ? await show(experiment, attempt, options, shell)
-    : await simulate(new Runs(experiment, attempt), options, shell);
+  const shown = wantsDashboard(options, shell) ? await show(experiment, attempt, outputs, options, shell) : null;
+  const { runs, ending } = shown ?? (await simulate(new Runs(experiment, attempt), options, shell));
   runs.align();
   const cutShort = ending === 'quit' ? 'stopped' : 'interrupted';
   const reports = runs.tracks.map(({ simulation }, index) =>
     attempt(index, () => reportOf(simulation, { ...sources[index], title: sources[index].shows, cutShort })),
   );
   await printComparison({ ...loaded, runs, reports }, options, shell);
+  for (const each of shown?.incomplete ?? []) printLines(shell, incompleteLines(each));
+  for (const each of shown?.recorded ?? []) reportRecorded(each, shell);
   if (page !== null)
     await (await requireExtension(shell.extensions.web, 'web').loadPageWriter()).writeExperimentPage(
       loaded,
@@ -63,48 +66,47 @@ export async function runSideBySide(loaded: LoadedExperiment, options: RunOption
       shell,
     );
   if (ending !== 'quit') return exitAfter(ending);
+  if (shown !== null && shown.incomplete.length > 0) return EXIT.wrongInput;
   // A user breaks the runs on purpose, so their results are no failure of the command.
   if (runs.injections.length > 0) return EXIT.ok;
   const wasQuit = runs.timeOf(runs.ready) < runs.endUs;
   return reports.map(({ result }) => exitFor(result, wasQuit)).find((code) => code !== EXIT.ok) ?? EXIT.ok;
 }
 
-function toRun({
-  label,
-  plan,
-  limitUs,
-  overrides,
-  seed,
-  title,
-  shows,
-  head,
-  portable,
-}: LoadedExperiment['sources'][number]) {
+/** What the dashboard needs to open the run, and to save its branches and recordings. */
+function toOpenable(source: VariedSource, outputs: Outputs, shell: Shell) {
+  const { label, plan, limitUs, overrides, seed, title, shows, head, portable } = source;
   return {
     label,
     plan,
     limitUs,
     edits: { overrides, seed },
     scenario: { title: `${label}: ${title}`, shows, head, ...portable },
+    ...dashboardFiles({ scenario: portable, seed: plan.seed, overrides }, null, null, outputs, shell),
   };
 }
 
-type OpenableExperiment = Parameters<typeof import('../../tui/side-by-side/index.tsx').showSideBySide>[0]['experiment'];
-
-async function show(experiment: OpenableExperiment, attempt: Attempt, options: RunOptions, shell: Shell) {
+async function show(
+  experiment: Omit<Experiment, 'runs'> & { readonly runs: readonly VariedSource[] },
+  attempt: Attempt,
+  outputs: Outputs,
+  options: RunOptions,
+  shell: Shell,
+) {
   const { DashboardError } = await import('../../tui/index.ts');
   const { showSideBySide } = await import('../../tui/side-by-side/index.tsx');
   const { stdin, stdout } = shell.terminal ?? process;
-  const colour = isColoured(shell.out, options.color, shell.env);
-  return showSideBySide({
-    experiment,
+  const runs = experiment.runs.map((source) => toOpenable(source, outputs, shell));
+  const result = await showSideBySide({
+    experiment: { ...experiment, runs },
     attempt,
     flags: options,
     terminal: { stdin, stdout, env: shell.env },
-    colour,
+    colour: isColoured(shell.out, options.color, shell.env),
   }).catch((error: unknown) => {
     throw error instanceof DashboardError ? new InputError(error.message) : error;
   });
+  return { ...result, incomplete: runs.flatMap(({ incomplete }) => incomplete()) };
 }
 
 async function simulate(runs: Runs, options: RunOptions, shell: Shell) {

@@ -14,15 +14,15 @@ import type { RequestCounts } from '../../sim/report/requests.ts';
 import { overdueAfterUs } from '../../sim/scenario/deadlines.ts';
 import { isInWindow, measuredTime } from '../../sim/scenario/measured.ts';
 import type { TimeWindow } from '../../sim/scenario/plan.ts';
+import { describeSpared, describeVictims, groupServers } from './crashes.ts';
 import {
   countRequests,
+  describeCrossing,
   describeEarlier,
   describeFailures,
-  describeLastFailure,
   describeNotStored,
+  describeOutage,
   describeServers,
-  describeTraits,
-  describeVariant,
 } from './facts.ts';
 import { CONDITIONS, listHostsBySide } from './fairness.ts';
 import { type Faults, nameSides, readFaults } from './faults.ts';
@@ -31,6 +31,7 @@ import type { Cell } from './marks.ts';
 import type { Experiment, Runs } from './runs.ts';
 import { fillCells, type Phase, planPhases } from './strip.ts';
 import { resultAt, type SplitReading, type Track, type TrackedRequest } from './track.ts';
+import { describeVariant, groupTraits, type TraitGroup } from './traits.ts';
 
 export interface Board {
   readonly title: string;
@@ -39,6 +40,8 @@ export interface Board {
   readonly nowUs: number;
   /** What has happened to all runs. */
   readonly faults: readonly string[];
+  /** For a crash among different systems: the choice of the host decides which of them lose a server. */
+  readonly caveat: string | null;
   /** Whether hosts, faults and requests have been the same so far. */
   readonly isFair: boolean;
   /** That, or from when they differ, and which seed the runs have. */
@@ -48,7 +51,7 @@ export interface Board {
   readonly period: string;
   readonly rows: readonly BoardRow[];
   /** The traits in which runs of one system differ. */
-  readonly traits: readonly string[];
+  readonly traits: readonly TraitGroup[];
   /** False if no judge knows whether a result is correct. */
   readonly isJudged: boolean;
   /** What the two kinds of failures mean in these runs. */
@@ -92,6 +95,8 @@ interface Moment {
 }
 
 const MAX_SIDES = 3;
+const MAX_CRASHES = 3;
+const ONE_CRASH = 'No ranking follows: another crashed host, or a partition, may change each row.';
 
 /** From the first request until the last. */
 export function findShownTime({ runs }: Experiment): TimeWindow {
@@ -126,11 +131,15 @@ export function buildBoard(runs: Runs, step: number, cells: number): Board {
   const period = findCommon(moments.map((each) => describePeriod(each, shown)));
   const phases = namePhases(moments, shown, cells);
   const differences = describeDifferences(runs, nowUs);
+  const hasServers = runs.tracks.some(({ simulation }) => groupServers(simulation).size > 0);
+  const hasSeveralSystems = findCommon(plans.map(({ system }) => system.name)) === null;
+  const isCrash = moments.every((each) => each.faults.noun === 'host down');
   return {
     title: experiment.title,
     subject: describeSubject(experiment),
     nowUs,
-    faults: faults === null ? ['Each row names its own faults.'] : faults.length === 0 ? ['No fault so far.'] : faults,
+    faults: describeCommonFaults(faults, moments, differences.length === 0),
+    caveat: hasServers && hasSeveralSystems && isCrash ? ONE_CRASH : null,
     isFair: differences.length === 0,
     conditions: [
       ...(differences.length === 0 ? ['Same hosts, faults and requests in each run.'] : differences),
@@ -143,9 +152,9 @@ export function buildBoard(runs: Runs, step: number, cells: number): Board {
         ...(faults === null ? moment.faults.sentences : []),
         ...(period === null ? [`${describePeriod(moment, shown)}.`] : []),
       ];
-      return buildRow(experiment.runs[index].label, moment, { phases, own, plans });
+      return buildRow(experiment.runs[index].label, moment, { phases, own, plans, hasServers });
     }),
-    traits: describeTraits(experiment.runs),
+    traits: groupTraits(experiment.runs),
     isJudged: plans.every(({ system }) => hasJudge(system)),
     meanings: describeMeanings(plans),
   };
@@ -154,6 +163,23 @@ export function buildBoard(runs: Runs, step: number, cells: number): Board {
 /** Null unless all values are equal. */
 function findCommon<T>(values: readonly T[]): T | null {
   return new Set(values.map((value) => JSON.stringify(value))).size === 1 ? values[0] : null;
+}
+
+/** @param common the sentences about faults, if all runs have the same. */
+function describeCommonFaults(
+  common: readonly string[] | null,
+  moments: readonly Moment[],
+  isFair: boolean,
+): readonly string[] {
+  if (common === null) return ['Each row names its own faults.'];
+  if (common.length === 0) return ['No fault so far.'];
+  // A request that no process has accepted names no file.
+  const crossing = moments.flatMap(({ requests, period, sides }) => {
+    const during = requests.filter(({ startUs }) => isInWindow(startUs, period));
+    const isKnown = sides !== null && common.length === 1 && during.every(({ subject }) => subject !== undefined);
+    return isKnown ? [describeCrossing(during, sides.split)] : [];
+  });
+  return [...common, ...((isFair && findCommon(crossing)) || [])];
 }
 
 function readMoment(runs: Runs, track: Track, step: number, shown: TimeWindow): Moment {
@@ -214,9 +240,11 @@ interface RowContext {
   /** What the head of the board cannot say for all rows. */
   readonly own: readonly string[];
   readonly plans: readonly Plan[];
+  /** Whether any run has servers. */
+  readonly hasServers: boolean;
 }
 
-function buildRow(label: string, moment: Moment, { phases, own, plans }: RowContext): BoardRow {
+function buildRow(label: string, moment: Moment, { phases, own, plans, hasServers }: RowContext): BoardRow {
   const { track, plan, nowUs, requests, faults, sides, period } = moment;
   const { simulation } = track;
   const faultUs = faults.window.fromUs;
@@ -245,15 +273,15 @@ function buildRow(label: string, moment: Moment, { phases, own, plans }: RowCont
       ...(hasBroken ? [`A contract violation ended this run at ${formatTime(nowUs)}.`] : []),
       ...own,
       ...earlier.standing,
-      ...faults.victims,
+      ...faults.crashes.slice(0, MAX_CRASHES).map((crash) => describeVictims(crash, track, hasServers)),
+      ...(sides === null ? describeOutage(requests, faultUs, nowUs) : []),
       ...failures.slice(0, 1),
+      ...(sides === null ? [] : describeServers(sides.split, names, simulation)),
       ...describeVariant(plan, plans),
       ...earlier.others,
-      ...(sides === null
-        ? describeLastFailure(requests, faultUs, nowUs)
-        : describeServers(sides.split, names, simulation)),
-      ...faults.spared,
-      ...failures.slice(1),
+      ...failures.slice(1, 2),
+      ...describeSpared(faults.crashes, simulation),
+      ...failures.slice(2),
       ...describeNotStored(counted, nowUs),
     ],
   };

@@ -7,9 +7,8 @@ import { hasLedger } from '../../sim/contract/ledger.ts';
 import type { Plan, Simulation } from '../../sim/index.ts';
 import { findSide, type Split } from '../../sim/observers/recovery/splits.ts';
 import { CLASS_NAMES, type EndedClass, type RequestCounts } from '../../sim/report/requests.ts';
-import { groupServers } from './faults.ts';
-import { formatList, formatPercent, formatTime } from './format.ts';
-import type { VariedRun } from './runs.ts';
+import { groupServers } from './crashes.ts';
+import { formatPercent, formatTime, joinWithAnd } from './format.ts';
 import { wasOvertaken } from './strip.ts';
 import { resultAt, type TrackedRequest } from './track.ts';
 
@@ -23,8 +22,10 @@ const OF_LEDGER: Readonly<Record<string, string>> = {
   error: 'it reported an error',
 };
 
-/** After this long without a failure, a row says when its last one was. */
+/** After this long without a failure, a row says when its failures were. */
 const QUIET_US = 10 * SECOND;
+/** The share of the failures that "mostly" stands for. */
+const BULK = 0.9;
 const NOTABLE_SHARE = 0.05;
 
 export function countRequests(requests: readonly TrackedRequest[], nowUs: number): RequestCounts {
@@ -33,27 +34,24 @@ export function countRequests(requests: readonly TrackedRequest[], nowUs: number
   return { ...counts, total: requests.length - counts.unfinished };
 }
 
-/** A sentence for each kind of failure, the most frequent first. */
+/** A sentence for each kind of failure. The most frequent kind of each class comes first, then the others. */
 export function describeFailures(requests: readonly TrackedRequest[], nowUs: number, plan: Plan): readonly string[] {
-  const counts = countRequests(requests, nowUs);
   const failed = requests.filter((request) => isFailure(request, nowUs));
-  const byReason = Map.groupBy(failed, (request) => {
-    const result = resultAt(request, nowUs);
-    const reason = explainKind(result.kind, request, plan);
-    return `${CLASS_NAMES[result.class]}${reason === null ? '' : `: ${reason}`}.`;
-  });
-  return [...byReason]
-    .sort(([, a], [, b]) => b.length - a.length)
-    .map(([text, own]) => {
-      const all = counts[resultAt(own[0], nowUs).class];
-      return `${formatNumber(own.length)}${own.length < all ? ` of the ${formatNumber(all)}` : ''} ${text}`;
-    });
+  const bySize = <T>(groups: Map<T, TrackedRequest[]>) => [...groups].sort(([, a], [, b]) => b.length - a.length);
+  const byClass = bySize(Map.groupBy(failed, (request) => resultAt(request, nowUs).class)).map(([name, all]) =>
+    bySize(Map.groupBy(all, (request) => explainKind(resultAt(request, nowUs).kind, request, plan))).flatMap(
+      ([reason, { length }]) => {
+        const count = `${length < all.length ? `${formatNumber(length)} of` : 'all'} ${formatNumber(all.length)}`;
+        return reason === null ? [] : `${capitalize(CLASS_NAMES[name])} (${count}): ${reason}.`;
+      },
+    ),
+  );
+  return [...byClass.flatMap((each) => each.slice(0, 1)), ...byClass.flatMap((each) => each.slice(1))];
 }
 
 function explainKind(kind: string | null, { startUs, dueUs, end }: TrackedRequest, { system }: Plan): string | null {
   const isByLedger = hasLedger(system);
-  if (kind === OVERDUE || (isByLedger && kind === 'late'))
-    return `no response within ${formatDuration(dueUs - startUs)}`;
+  if (kind === OVERDUE || (isByLedger && kind === 'late')) return `timeout after ${formatDuration(dueUs - startUs)}`;
   if (kind === 'aborted') return 'the client crashed';
   return end?.cause ?? (isByLedger && kind !== null ? OF_LEDGER[kind] : undefined) ?? kind;
 }
@@ -80,25 +78,50 @@ export function describeEarlier(
   const isStanding = (name: EndedClass) => 2 * counts[name] * later.total >= later[name] * counts.total;
   const share = (name: EndedClass) => `${formatPercent(counts[name], counts.total)} ${CLASS_NAMES[name]}`;
   return {
-    standing: failures.filter(isStanding).map((name) => `Already ${share(name)} before the fault.`),
+    standing: failures.filter(isStanding).map((name) => {
+      const ageUs = findAgeLimit(earlier, name, nowUs);
+      const which = ageUs === null ? '' : `, all for files under ${formatDuration(ageUs)} old`;
+      return `Already ${share(name)} before the fault${which}.`;
+    }),
     others: failures.filter((name) => !isStanding(name)).map((name) => `Before the fault: ${share(name)}.`),
   };
 }
 
-/** It says nothing about repairs: only about what clients got. */
-export function describeLastFailure(
-  requests: readonly TrackedRequest[],
-  faultUs: number,
-  nowUs: number,
-): readonly string[] {
-  const last = requests.findLastIndex((request) => isFailure(request, nowUs));
-  const lastUs = requests[last]?.startUs ?? -1;
-  const later = requests.slice(last + 1);
-  const openUs =
-    (later.find((request) => resultAt(request, nowUs).class === 'unfinished') ?? later.at(-1))?.startUs ?? 0;
-  if (lastUs < faultUs || openUs - lastUs < QUIET_US) return [];
-  return [`No request failed from ${formatTime((Math.floor(lastUs / SECOND) + 1) * SECOND)} on.`];
+const findFileAge = ({ startUs, publication }: TrackedRequest) => publication && startUs - publication.startUs;
+
+/** The age of a file, in whole seconds, up to which these failures occurred. Null unless most requests were for older files. */
+function findAgeLimit(requests: readonly TrackedRequest[], name: EndedClass, nowUs: number): number | null {
+  const failed = requests.filter((request) => resultAt(request, nowUs).class === name);
+  const oldestUs = failed.reduce((us, request) => Math.max(us, findFileAge(request) ?? Infinity), 0);
+  const limitUs = roundUpToSecond(oldestUs);
+  const older = requests.filter((request) => (findFileAge(request) ?? 0) >= limitUs);
+  return 2 * older.length > requests.length ? limitUs : null;
 }
+
+/**
+ * When the requests since the fault have failed. It says nothing about repairs: only about what clients got.
+ * One late failure must not make a short outage look long.
+ */
+export function describeOutage(requests: readonly TrackedRequest[], faultUs: number, nowUs: number): readonly string[] {
+  const since = requests.filter(({ startUs }) => startUs >= faultUs);
+  const failed = since.filter((request) => isFailure(request, nowUs));
+  const last = failed.at(-1);
+  if (last === undefined) return [];
+  const later = since.slice(since.lastIndexOf(last) + 1);
+  const open = later.find((request) => resultAt(request, nowUs).class === 'unfinished') ?? later.at(-1) ?? last;
+  if (open.startUs - last.startUs < QUIET_US)
+    return last.startUs - faultUs < QUIET_US
+      ? []
+      : [`Still failing at ${formatTime(last.startUs - (last.startUs % SECOND))}.`];
+  const [mostUs, allUs] = [failed[Math.ceil(BULK * failed.length) - 1], last].map(({ startUs }) =>
+    roundUpToSecond(startUs - faultUs),
+  );
+  return allUs < 2 * mostUs
+    ? [`Failed only in the first ${formatDuration(allUs)}.`]
+    : [`Failed mostly in the first ${formatDuration(mostUs)}.`];
+}
+
+const roundUpToSecond = (us: number) => (Math.floor(us / SECOND) + 1) * SECOND;
 
 /** These results are correct, but do not show that the system could serve a file. */
 export function describeNotStored(requests: readonly TrackedRequest[], nowUs: number): readonly string[] {
@@ -107,35 +130,19 @@ export function describeNotStored(requests: readonly TrackedRequest[], nowUs: nu
   return isNotable ? [`${formatNumber(length)} correct: "no such file", and it had not been stored.`] : [];
 }
 
+/** The hard requests of a partition. @param requests those that began during it. */
+export function describeCrossing(requests: readonly TrackedRequest[], split: Split): readonly string[] {
+  const sideOf = ({ client }: TrackedRequest) => findSide(split, client ?? -1);
+  const { length } = requests.filter((each) => each.publication && sideOf(each.publication) !== sideOf(each));
+  const share = formatPercent(length, requests.length);
+  return length === 0 ? [] : [`During it, ${share} of the requests were for a file published on the other side.`];
+}
+
 /** The kinds of servers that only one side has. */
 export function describeServers(split: Split, names: readonly string[], simulation: Simulation): readonly string[] {
   const byRole = groupServers(simulation);
   return names.flatMap((name, side) => {
     const roles = [...byRole].filter(([, all]) => all.every(({ address }) => findSide(split, address) === side));
-    return roles.length === 0 ? [] : `Only in ${name}: ${formatList(roles.map(([role]) => role))}.`;
-  });
-}
-
-/** What the variant is, if another run of the same system has another. */
-export function describeVariant({ system, variant }: Plan, all: readonly Plan[]): readonly string[] {
-  const hasOther = all.some((plan) => plan.system.name === system.name && plan.variant !== variant);
-  const { description } = system.variants[variant];
-  return hasOther && description !== '' ? [capitalize(description)] : [];
-}
-
-/** The traits in which runs of the same system differ, grouped by the runs that have them. */
-export function describeTraits(runs: readonly VariedRun[]): readonly string[] {
-  return [...Map.groupBy(runs, ({ plan }) => plan.system.name).values()].flatMap((group) => {
-    const values = group.flatMap(({ label, plan }) =>
-      Object.entries(plan.configInputs?.traits ?? {})
-        .filter(([, value]) => value !== false)
-        .map(([name, value]) => ({ label, trait: value === true ? name : `${name}=${value}` })),
-    );
-    const differing = [...Map.groupBy(values, ({ trait }) => trait)].filter(([, { length }]) => length < group.length);
-    const byRuns = Map.groupBy(differing, ([, having]) => having.map(({ label }) => label).join('; '));
-    return [...byRuns].map(
-      ([labels, traits]) =>
-        `Only ${labels} has these traits (feature flags): ${traits.map(([trait]) => trait).join(', ')}.`,
-    );
+    return roles.length === 0 ? [] : `Only ${name} has its ${joinWithAnd(roles.map(([role]) => role))}.`;
   });
 }

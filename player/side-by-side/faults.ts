@@ -1,16 +1,14 @@
 /** What has happened to a run, in terms of hosts, which are the same in all systems. */
 
 import { formatNumber } from '../../sim/base/format.ts';
-import type { ProcessView } from '../../sim/contract/world.ts';
 import { BY_CHURN } from '../../sim/engine/observer.ts';
-import type { Simulation } from '../../sim/index.ts';
 import type { Firing } from '../../sim/observers/recovery/fault-log.ts';
 import type { Split } from '../../sim/observers/recovery/splits.ts';
 import { nameSide } from '../../sim/report/sides.ts';
-import { findPeerRole } from '../../sim/scenario/common-names.ts';
 import type { TimeWindow } from '../../sim/scenario/plan.ts';
-import { listHostsBySide, listProcesses } from './fairness.ts';
-import { formatList, formatTime } from './format.ts';
+import { describeCrash } from './crashes.ts';
+import { listHostsBySide } from './fairness.ts';
+import { formatTime } from './format.ts';
 import type { Track } from './track.ts';
 
 export interface Faults {
@@ -19,10 +17,8 @@ export interface Faults {
   /** A name for that time. */
   readonly noun: '' | 'host down' | 'partition' | 'churn' | 'faults';
   readonly sentences: readonly string[];
-  /** What ran on each host that has crashed. */
-  readonly victims: readonly string[];
-  /** The servers that exist only once, and that these crashes have missed. Another host would give another result. */
-  readonly spared: readonly string[];
+  /** The crashes of hosts. */
+  readonly crashes: readonly Firing[];
 }
 
 const MAX_SENTENCES = 3;
@@ -36,7 +32,6 @@ export function readFaults(track: Track, step: number, nowUs: number): Faults {
   const churnUs =
     churn.length === 0 ? [] : [Math.min(churn[0].began.us, ...simulation.plan.churn.map(({ fromUs }) => fromUs))];
   const shown = others.slice(0, others.length > MAX_SENTENCES ? MAX_SENTENCES - 1 : MAX_SENTENCES);
-  const crashes = others.filter(({ kind }) => kind === 'crashHost');
   const nouns = new Set(all.map((firing) => nameFault(firing, split)));
   return {
     window: {
@@ -49,11 +44,10 @@ export function readFaults(track: Track, step: number, nowUs: number): Faults {
       ...churnUs.map(
         (us) => `Since ${formatTime(us)}, peers come and go (churn). Changes so far: ${formatNumber(churn.length)}.`,
       ),
-      ...shown.flatMap((firing) => describeFault(firing, endUs(firing), split, simulation)),
+      ...shown.flatMap((firing) => describeFault(firing, endUs(firing), split, track)),
       ...(others.length > shown.length ? [`Further faults: ${formatNumber(others.length - shown.length)}.`] : []),
     ],
-    victims: crashes.slice(0, MAX_SENTENCES).flatMap((firing) => describeVictims(firing, simulation)),
-    spared: describeSpared(crashes, simulation),
+    crashes: others.filter(({ kind }) => kind === 'crashHost'),
   };
 }
 
@@ -67,12 +61,8 @@ function nameFault(firing: Firing, split: Split | undefined): Faults['noun'] {
   return begins(firing, split) ? 'partition' : 'faults';
 }
 
-function describeFault(
-  firing: Firing,
-  endUs: number,
-  split: Split | undefined,
-  simulation: Simulation,
-): readonly string[] {
+function describeFault(firing: Firing, endUs: number, split: Split | undefined, track: Track): readonly string[] {
+  const { simulation } = track;
   const [from, until] = [formatTime(firing.began.us), endUs < Infinity ? formatTime(endUs) : null];
   if (begins(firing, split) && split.sides.length === 2 && !split.oneWay) {
     const hosts = listHostsBySide(split, simulation);
@@ -87,38 +77,7 @@ function describeFault(
   }
   const end = until === null ? [] : [`That ended at ${until}.`];
   if (firing.kind !== 'crashHost') return [`At ${from}: ${simulation.faults[firing.fault].label}.`, ...end];
-  const hosts = [...new Set(firing.targets.map((address) => simulation.world.process(address).host))].sort();
-  const all = new Set(listProcesses(simulation).map(({ host }) => host)).size;
-  return [`At ${from}, ${hosts.length} of ${all} hosts crashed: ${formatList(hosts)}.`, ...end];
-}
-
-function describeSpared(crashes: readonly Firing[], simulation: Simulation): readonly string[] {
-  if (crashes.length === 0) return [];
-  const hit = new Set(crashes.flatMap(({ targets }) => targets));
-  const roles = [...groupServers(simulation)].filter(([, all]) => all.length === 1 && !hit.has(all[0].address));
-  return roles.length === 0 ? [] : [`The crash missed its only ${roles.map(([role]) => role).join(' and ')}.`];
-}
-
-/** By role. */
-export function groupServers(simulation: Simulation) {
-  const peerRole = findPeerRole(simulation.plan.system);
-  return Map.groupBy(
-    listProcesses(simulation).filter(({ role }) => role !== peerRole),
-    ({ role }) => role,
-  );
-}
-
-function describeVictims({ targets }: Firing, { world, plan }: Simulation): readonly string[] {
-  const byHost = Map.groupBy(
-    targets.map((address) => world.process(address)),
-    ({ host }) => host,
-  );
-  const peerRole = findPeerRole(plan.system);
-  const nameProcess = ({ role, name }: ProcessView) =>
-    role === name ? name : `${role === peerRole ? 'client' : role} ${name}`;
-  // A process without a host of its own is named in the sentence about the fault.
-  const shared = [...byHost].filter(([host, processes]) => processes.some(({ name }) => name !== host));
-  return shared.slice(0, MAX_SENTENCES).map(([host, all]) => `${host} ran ${formatList(all.map(nameProcess))}.`);
+  return [...describeCrash(firing, track), ...end];
 }
 
 /** The hosts west-1 and west-2 are "west". Otherwise the sides have the letters that the pictures give them. */

@@ -129,13 +129,6 @@ export class Runs {
     this.restart();
   }
 
-  /** The plan of one run with the user's injections, for a session of its own. */
-  planOf(run: number): Plan {
-    const { plan } = this.experiment.runs[run];
-    const injected = this.tracks[run]?.simulation.injections ?? [];
-    return injected.length === 0 ? plan : { ...plan, actions: [...plan.actions, ...injected] };
-  }
-
   private carryOut(injection: TimedInjection): void {
     const changes = this.tracks.map((track, index) => this.attempt(index, () => track.inject(injection)));
     if (changes.includes(true)) return;

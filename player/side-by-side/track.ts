@@ -22,6 +22,8 @@ export interface TrackedRequest {
   readonly client: Address | null;
   /** What it asks for: a file of the ledger, or else the operation. Undefined if no process accepted it. */
   readonly subject: unknown;
+  /** The latest publication of its file; undefined for all but requests for such files. */
+  readonly publication?: TrackedRequest | undefined;
   /** If it is still pending after this time, it has no result. */
   readonly dueUs: number;
   /** Null while it is pending. */
@@ -43,6 +45,14 @@ export interface SplitReading {
   readonly scores: readonly RequestCounts[];
 }
 
+/** What a run had when a host crashed. Processes that start later must not change what is said about the crash. */
+export interface Census {
+  /** How many processes had been started. */
+  readonly size: number;
+  /** By role, the processes that ran, with the victims. */
+  readonly running: ReadonlyMap<string, number>;
+}
+
 /** Events between two readings of the clock. They are few, because events can become slow at any time. */
 const SLICE = 32;
 const UNFINISHED: Result = { class: 'unfinished', kind: null };
@@ -60,7 +70,11 @@ export class Track {
   readonly requests: TrackedRequest[] = [];
   /** One for each step that the run has passed; null before the first split. */
   readonly readings: (SplitReading | null)[] = [];
+  /** For each crash of a host, by its moment. */
+  private readonly censuses = new Map<Firing['began'], Census>();
   private readonly limitUs: number;
+  private readonly publications = new Map<string, TrackedRequest>();
+  private seenFirings = 0;
   private readonly pending = new Map<OperationId, TrackedRequest>();
   /** How many of the run's bad requests it has searched for unserved ones. */
   private seenBad = 0;
@@ -94,8 +108,27 @@ export class Track {
     );
   }
 
+  findCensus(crash: Firing): Census {
+    return this.censuses.get(crash.began) ?? this.takeCensus(crash);
+  }
+
+  private takeCensus({ began }: Firing): Census {
+    const { world } = this.simulation;
+    const running = new Map<string, number>();
+    for (let address = 0; address < world.size; address++) {
+      const { role, startedAtUs, stoppedAtUs } = world.process(address);
+      const hadStopped = stoppedAtUs !== null && stoppedAtUs >= startedAtUs && stoppedAtUs < began.us;
+      if (!hadStopped) running.set(role, (running.get(role) ?? 0) + 1);
+    }
+    return { size: world.size, running };
+  }
+
   private read(): SplitReading | null {
     this.addUnserved();
+    const { firings } = this.simulation.observers.faultLog;
+    for (const firing of firings.slice(this.seenFirings))
+      if (firing.kind === 'crashHost') this.censuses.set(firing.began, this.takeCensus(firing));
+    this.seenFirings = firings.length;
     const split = this.simulation.observers.splits.list.at(-1);
     return split === undefined ? null : { split, scores: scoreSides(split, this.simulation) };
   }
@@ -104,7 +137,11 @@ export class Track {
     const { simulation } = this;
     this.addUnserved();
     const dueUs = startUs + overdueAfterUs(simulation.plan, operation.kind);
-    const request = { startUs, client: issuer, subject: simulation.findFile(id) ?? operation, dueUs, end: null };
+    const file = simulation.findFile(id);
+    const isPublication = operation.kind === simulation.plan.system.publishing?.operation;
+    const publication = file === undefined || isPublication ? undefined : this.publications.get(file);
+    const request = { startUs, client: issuer, subject: file ?? operation, publication, dueUs, end: null };
+    if (file !== undefined && isPublication) this.publications.set(file, request);
     this.requests.push(request);
     this.pending.set(id, request);
   }

@@ -9,16 +9,19 @@ import {
   type SideBySideState,
 } from '../../player/side-by-side/session.ts';
 import type { HostFault, HostRow } from '../../player/side-by-side/what-if.ts';
+import type { SessionResult } from '../../player/state.ts';
 import { parseClock } from '../../sim/base/parse-clock.ts';
 import { SECOND } from '../../sim/base/time.ts';
 import { parseDuration } from '../../sim/index.ts';
+import type { EndReason } from '../../sim/recording/recording.ts';
 import { Controls, type ControlsOptions } from '../controls.ts';
 import { type ActionName, findAction } from '../keys/bindings.ts';
 import type { Size } from '../screen/surface.ts';
 import { type Colours, getTheme, type Theme } from '../screen/theme.ts';
+import { countHiddenHelp } from './help.tsx';
 import { countCells } from './lines.ts';
 
-export type OpenableRun = VariedRun & Pick<ControlsOptions, 'scenario' | 'edits'>;
+export type OpenableRun = VariedRun & Pick<ControlsOptions, 'scenario' | 'edits' | 'save' | 'recordings'>;
 
 export interface SideBySideControlsOptions
   extends SideBySideOptions,
@@ -34,7 +37,8 @@ export type Overlay =
       readonly marked: readonly string[];
       readonly wasPlaying: boolean;
     }
-  | { readonly kind: 'go-to'; readonly text: string; readonly isRefused: boolean };
+  | { readonly kind: 'go-to'; readonly text: string; readonly isRefused: boolean }
+  | { readonly kind: 'help'; readonly scroll: number };
 
 export const FAULT_KEYS: Readonly<Record<string, HostFault>> = { c: 'crash', r: 'restart', p: 'partition', h: 'heal' };
 
@@ -67,6 +71,8 @@ export class SideBySideControls {
   overlay: Overlay | null = null;
   /** The dashboard of the selected run, while that is the screen. */
   opened: Controls | null = null;
+  /** The sessions of opened runs that the user has recorded. */
+  readonly recorded: SessionResult[] = [];
   private readonly options: SideBySideControlsOptions;
   private colours: Colours;
   private state: SideBySideState | null = null;
@@ -110,6 +116,12 @@ export class SideBySideControls {
     this.session.stop();
   }
 
+  /** Call this when the user has left. After a signal, nobody could be asked about the bookmarks of an opened run. */
+  finish(reason: EndReason): void {
+    this.opened?.rescueEdits();
+    this.endOpened(reason);
+  }
+
   press(key: string): void {
     const { opened, overlay, options } = this;
     const action = findAction(key);
@@ -119,6 +131,7 @@ export class SideBySideControls {
     else if (action === 'suspend') options.suspend?.();
     else if (overlay?.kind === 'what-if') this.pressInMenu(key, overlay);
     else if (overlay?.kind === 'go-to') this.pressInPrompt(key, overlay.text);
+    else if (overlay?.kind === 'help') this.pressInHelp(action, overlay.scroll);
     else if (action !== null) this.perform(action);
     if (this.opened === null) options.changed();
   }
@@ -133,6 +146,7 @@ export class SideBySideControls {
     else if (name === 'up' || name === 'down')
       this.selected = (this.selected + (name === 'up' ? length - 1 : 1)) % length;
     else if (name === 'go to') this.overlay = { kind: 'go-to', text: '', isRefused: false };
+    else if (name === 'help') this.overlay = { kind: 'help', scroll: 0 };
     else if (name === 'repaint') options.repaint?.();
     else if (name === 'quit') options.quit();
     else if (name === 'enter' && board !== null) this.open();
@@ -147,29 +161,46 @@ export class SideBySideControls {
     session.act({ kind: 'pause' });
     session.stop();
     const run = options.experiment.runs[selected];
-    const plan = session.runs.planOf(selected);
+    const { injections } = session.runs;
     this.opened = new Controls({
       ...options,
       ...run,
-      plan,
       size,
       colours,
       speed: REAL_TIME,
       playing: false,
       isOneOfSeveral: true,
+      warns: true,
     });
-    this.opened.session.driver.seekTime(session.runs.timeOf(session.step));
+    if (injections.length > 0) this.opened.inherit(injections);
+    this.opened.session.act({ kind: 'goTo', timeUs: session.runs.timeOf(session.step) });
     this.opened.session.driver.redraw();
   }
 
-  /** All runs go to the time that the opened one has reached. A branch of that run alone is left behind. */
+  /** All runs go to the time that the opened one has reached. */
   private close(opened: Controls): void {
+    if (!opened.mayLeave('escape')) return;
     const { session } = this;
-    const { driver, player } = opened.session;
+    const { player } = opened.session;
     const timeUs = player.isSeeking ? session.runs.timeOf(session.step) : player.simulation.nowUs;
-    driver.stop();
-    this.opened = null;
+    this.endOpened('stopped');
     session.act({ kind: 'goTo', timeUs });
+  }
+
+  private endOpened(reason: EndReason): void {
+    const session = this.opened?.session;
+    if (session?.recordings?.isRecording) this.recorded.push(session.finish(reason));
+    session?.driver.stop();
+    this.opened = null;
+  }
+
+  private pressInHelp(action: ActionName | null, scroll: number): void {
+    const page = this.size.rows - 4;
+    const moves: Partial<Record<ActionName, number>> = { up: -1, down: 1, 'page up': -page, 'page down': page };
+    const move = action === null ? undefined : moves[action];
+    const last = countHiddenHelp(this.read().board?.rows[this.selected], this.size);
+    if (move !== undefined) this.overlay = { kind: 'help', scroll: Math.max(0, Math.min(last, scroll + move)) };
+    else if (action === 'close' || action === 'help' || action === 'quit') this.overlay = null;
   }
 
   private pressInMenu(key: string, menu: Overlay & { readonly kind: 'what-if' }): void {

@@ -13,8 +13,14 @@ interface Options extends Pick<DashboardOptions, 'flags' | 'terminal' | 'colour'
   readonly attempt: Attempt;
 }
 
+interface SideBySideResult {
+  readonly runs: Runs;
+  readonly ending: Ending;
+  readonly recorded: SideBySideControls['recorded'];
+}
+
 /** Shows the runs until the user quits. It always restores the screen. @throws DashboardError */
-export async function showSideBySide(options: Options): Promise<{ readonly runs: Runs; readonly ending: Ending }> {
+export async function showSideBySide(options: Options): Promise<SideBySideResult> {
   const { experiment, attempt, flags, terminal } = options;
   const colours = detectColours(options, 'neutral');
   const settings = {
@@ -37,10 +43,13 @@ export async function showSideBySide(options: Options): Promise<{ readonly runs:
       hasPrompt: () => opened()?.hasPrompt() ?? controls.overlay?.kind === 'go-to',
       resize: (size) => controls.resize(size),
       setBackground: (background) => controls.setBackground(background),
+      abandon: () => opened()?.abandon?.(),
       stop: () => controls.stop(),
     };
   });
-  return { runs: app.controls.session.runs, ending };
+  const { controls } = app;
+  controls.finish(ending === 'quit' ? 'stopped' : 'interrupted');
+  return { runs: controls.session.runs, ending, recorded: controls.recorded };
 }
 
 function parseFlags({ flags, experiment }: Options) {

@@ -4,6 +4,7 @@ import { formatPercent, formatTime } from '../../player/side-by-side/format.ts';
 import { type Mark, markCell } from '../../player/side-by-side/marks.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import { formatNumber } from '../../sim/base/format.ts';
+import { formatDuration } from '../../sim/base/time.ts';
 import { CLASS_NAMES, ENDED_CLASSES } from '../../sim/report/requests.ts';
 import { type Line, muted, plain, spansWidth, strong, styled, warn, wrapSpans } from '../screen/spans.ts';
 import { ACCENT, BAD, bold, GOOD, inverted, MUTED, PLAIN, type Span, STRONG } from '../screen/style.ts';
@@ -45,20 +46,30 @@ export class BoardLines {
   }
 
   /** What has happened, whether the comparison is fair, and the heads of the columns. */
-  drawHead(): readonly Line[] {
-    const { faults, conditions, isFair, phases, period, isJudged } = this.board;
+  drawHead(leastSentenceRows = 0): readonly Line[] {
+    const { faults, caveat, conditions, isFair, phases, period, isJudged } = this.board;
     const sentences = (texts: readonly string[], paint: (text: string) => Span) =>
-      wrap(texts.join(' '), this.columns - 1).map((line) => [plain(' '), paint(line)]);
+      selectFacts(texts, this.columns - 1, Infinity).map((line) => [plain(' '), paint(line)]);
     const names = this.joinPhases((index) => [muted(pad(phases[index].name, phases[index].cells))]);
     const heads = ENDED_CLASSES.map((name) =>
       styled(pad(name === 'correct' && !isJudged ? 'done' : CLASS_NAMES[name], WIDTHS[name], 'right'), STYLES[name]),
     );
-    const margin = plain(' '.repeat(this.indent));
-    return [
+    const margin = (text: string) => muted(pad(widthOf(text) < this.indent ? ` ${text}` : '', this.indent));
+    const hasVariants = this.board.rows.some(({ variant }) => variant !== '');
+    const said = [
       ...sentences(faults, strong),
+      ...sentences(caveat === null ? [] : [caveat], plain),
       ...sentences(conditions, isFair ? muted : warn),
-      [margin, muted(this.drawRuler()), plain(pad(period, SHARE_COLUMNS, 'right'))],
-      [margin, ...names, ...heads, muted(pad('ended', WIDTHS.total, 'right'))],
+    ];
+    return [
+      ...said,
+      ...Array<Line>(Math.max(0, leastSentenceRows - said.length)).fill([]),
+      [
+        margin(`1 mark = ${formatDuration(phases[0].cellUs)}`),
+        muted(this.drawRuler()),
+        plain(pad(period, SHARE_COLUMNS, 'right')),
+      ],
+      [margin(hasVariants ? 'run (variant)' : 'run'), ...names, ...heads, muted(pad('total', WIDTHS.total, 'right'))],
     ];
   }
 
@@ -116,11 +127,24 @@ export class BoardLines {
     return this.board.phases.flatMap((_, index) => [...(index > 0 ? [styled('│', PLAIN)] : []), ...draw(index)]);
   }
 
-  /** @param rows the most that they may take. */
+  /** A list if it fits, with the names of the traits if they fit too. @param rows the most that they may take. */
   drawTraits(rows = Infinity): readonly Line[] {
-    const { traits } = this.board;
-    if (traits.length === 0) return [];
-    return wrapWithin(traits.join(' '), this.columns - 1, rows).map((line) => [plain(` ${line}`)]);
+    const { traits: groups } = this.board;
+    const drawList = (hasNames: boolean): readonly Line[] =>
+      groups.flatMap(({ heading, traits }) => [
+        [strong(heading)],
+        ...traits.flatMap(({ name, text }) => {
+          const spans = [plain(text ?? name), ...(hasNames && text !== null ? [muted(` (${name})`)] : [])];
+          return wrapSpans(spans, this.columns - 3).map((line, index) => [plain(index === 0 ? '- ' : '  '), ...line]);
+        }),
+      ]);
+    const paragraph = groups
+      .map(({ heading, traits }) => `${heading} ${traits.map(({ name, text }) => text ?? name).join('; ')}.`)
+      .join(' ');
+    const lines =
+      [true, false].map(drawList).find(({ length }) => length <= rows) ??
+      wrapWithin(paragraph, this.columns - 1, rows).map((line) => [plain(line)]);
+    return lines.map((line) => [plain(' '), ...line]);
   }
 
   drawLegend(): readonly Line[] {
@@ -128,10 +152,10 @@ export class BoardLines {
     const kinds = new Set(
       rows.flatMap(({ strips }) => strips.flatMap(({ cells }) => cells.flat().map((cell) => markCell(cell).kind))),
     );
-    const wrong = [styled('▂ some █ many: wrong', STYLES.wrong), muted(` (${meanings.wrong})`)];
-    const none = [styled('o some O many: no result', STYLES.noResult), muted(` (${meanings.noResult})`)];
+    const wrong = [styled('▂▄▆█ few to all: wrong', STYLES.wrong), muted(` (${meanings.wrong})`)];
+    const none = [styled('o few O many: no result', STYLES.noResult), muted(` (${meanings.noResult})`)];
     const correct = [styled('  ·', GOOD), muted(isJudged ? ' all correct' : ' all done')];
-    const both = kinds.has('both') ? [styled('  Ø', STYLES.wrong), muted(' some wrong too')] : [];
+    const both = kinds.has('both') ? [styled('  Ø', STYLES.wrong), muted(' both kinds')] : [];
     const open = kinds.has('open') ? [muted('  … waiting, not counted')] : [];
     return [
       [...wrong, ...correct, ...open],

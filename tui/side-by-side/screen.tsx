@@ -14,6 +14,7 @@ import { accent, fitGroups, type Line, muted, plain, spansWidth, strong, warn } 
 import { type Size, Surface } from '../screen/surface.ts';
 import { pad, widthOf } from '../screen/width.ts';
 import { FAULT_KEYS, type Overlay, type SideBySideControls } from './controls.ts';
+import { Help } from './help.tsx';
 import { BoardLines } from './lines.ts';
 
 interface ScreenProps extends Pick<DashboardProps, 'onFrame'> {
@@ -22,13 +23,19 @@ interface ScreenProps extends Pick<DashboardProps, 'onFrame'> {
 
 /** Only rows with room for more lines of facts are separated by an empty one. */
 const ROOMY_FACTS = 5;
+/** The head has them from the start, so that the rows do not move when a fault begins. */
+const SENTENCE_ROWS = 3;
 
 export function SideBySideScreen({ controls, onFrame }: ScreenProps) {
   const { size, theme, overlay } = controls;
   const { board } = controls.read();
   return (
     <Compositor size={size} onFrame={(frame) => onFrame(frame.styledRows(theme))}>
-      <Drawing surface={drawScreen(controls)} />
+      {overlay?.kind === 'help' ? (
+        <Help row={board?.rows[controls.selected]} size={size} scroll={overlay.scroll} />
+      ) : (
+        <Drawing surface={drawScreen(controls)} />
+      )}
       {overlay?.kind === 'what-if' && board !== null && <HostMenu menu={overlay} board={board} size={size} />}
     </Compositor>
   );
@@ -39,16 +46,17 @@ function drawScreen(controls: SideBySideControls): Surface {
   const state = controls.read();
   const surface = new Surface(size);
   drawSplitRow(surface, 0, drawTitle(state.board), drawStatus(state));
-  const quit = keySpans({ key: 'q', does: 'quit ' });
+  const quit = keySpans({ key: '?', does: 'help ' }, { key: 'q', does: 'quit ' });
   drawSplitRow(surface, size.rows - 1, drawFooter(state, overlay, size.columns - spansWidth(quit)), quit);
   if (state.board === null) return surface;
   const lines = new BoardLines(state.board, size.columns);
-  const [head, legend] = [lines.drawHead(), lines.drawLegend()];
+  const [head, legend] = [lines.drawHead(size.rows < 24 ? 0 : SENTENCE_ROWS), lines.drawLegend()];
   const { length } = state.board.rows;
   const room = size.rows - 2 - head.length;
   const spare = room - length * countStrips(state.board) - legend.length;
-  // The columns have the colours of the marks, so the legend can give way. Each row keeps a line of facts.
-  const below = spare < 0 ? [] : [...lines.drawTraits(spare - length), ...legend];
+  // The columns have the colours of the marks, so the legend can give way. The traits leave each row some lines of facts.
+  const below =
+    spare < 0 ? [] : [...lines.drawTraits(Math.max(spare - 2 * length, Math.min(3, spare - length))), ...legend];
   const above = [...head, ...fitRows(state.board, lines, selected, room - below.length)];
   for (const [y, line] of above.entries()) surface.spans(0, 1 + y, line);
   for (const [y, line] of below.entries()) surface.spans(0, size.rows - 1 - below.length + y, line);

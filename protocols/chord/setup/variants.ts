@@ -119,3 +119,21 @@ export const VARIANTS = {
     fitsTimeouts: true,
   },
 } satisfies Record<string, Variant>;
+
+/** What the system does if a trait is true, for a comparison of variants. */
+export const TRAIT_TEXTS: Readonly<Record<keyof ChordTraits, string>> = {
+  eagerMembership: 'joins and leaves update all tables at once',
+  pingsSuccessor: 'nodes ping their successor',
+  stabilizes: 'nodes stabilize periodically',
+  keepsSuccessorList: 'nodes keep a successor list',
+  replicates: 'files are replicated',
+  adoptsUnchecked: 'a new successor is adopted without a check',
+  joinsWithList: 'a node joins with a whole successor list',
+  rectifies: 'a notified node pings its predecessor',
+  padsList: 'a short successor list is padded',
+  delaysQueries: 'a query and its update are atomic',
+  startsFromPrincipals: 'the ring starts with more nodes than a successor list has',
+  fallsBackOnFingers: 'a finger replaces the last successor',
+  rejoinsWhenIsolated: 'an isolated node joins again',
+  leaverIsBelieved: 'a leaving node hands over its pointers',
+};

@@ -53,3 +53,12 @@ export const VARIANTS = {
     } satisfies GossipTraits,
   },
 } satisfies Readonly<Record<string, Variant>>;
+
+/** What the system does if a trait is true, for a comparison of variants. */
+export const TRAIT_TEXTS: Readonly<Record<keyof GossipTraits, string>> = {
+  ageTravels: 'metadata expires by its age at the origin',
+  incarnations: 'peers have incarnation numbers',
+  deathCertificates: 'expired metadata leaves a death certificate',
+  answersBoundAge: 'results use no old metadata',
+  exchangesDigests: 'the default strategy is push-pull',
+};

@@ -86,3 +86,18 @@ export const VARIANTS = {
     fitsTimeouts: true,
   },
 } satisfies Record<string, Variant>;
+
+/** What the system does if a trait is true, for a comparison of variants. */
+export const TRAIT_TEXTS: Readonly<Record<keyof NewsTraits, string>> = {
+  goesBackToAgent: 'clients fail over to another service',
+  idempotencyKeys: 'requests have idempotency keys',
+  comparesAndSets: 'areas are assigned by compare-and-set',
+  marksWhileReading: 'news is read and marked in one transaction',
+  foreignKeys: 'the database enforces foreign keys',
+  triesOtherAgents: 'clients fail over to another agent',
+  promotesStandby: 'a standby database can take over',
+  shedsLoad: 'servers shed load',
+  backsOff: 'retries back off',
+  reportsProgress: 'services report their progress',
+  acknowledgesReads: 'news stays unread until it is acknowledged',
+};

@@ -63,3 +63,15 @@ export const VARIANTS = {
     fitsTimeouts: true,
   },
 } satisfies Record<string, Variant>;
+
+/** What the system does if a trait is true, for a comparison of variants. */
+export const TRAIT_TEXTS: Readonly<Record<keyof SupernodeTraits, string>> = {
+  answersEchoId: 'responses name their file',
+  retriesQueries: 'queries are retransmitted',
+  verifiesLocations: 'nodes verify a location',
+  reregisters: 'forgotten nodes register again',
+  failsOver: 'nodes fail over to another supernode',
+  keepsAllLocations: 'the index has all locations of a file',
+  ordersRegistrations: 'outdated registrations are ignored',
+  trustsDenials: 'a search ends when all supernodes say "not found"',
+};

@@ -69,3 +69,16 @@ export const VARIANTS = {
     fitsTimeouts: true,
   },
 } satisfies Record<string, Variant>;
+
+/** What the system does if a trait is true, for a comparison of variants. */
+export const TRAIT_TEXTS: Readonly<Record<keyof SuperpeerTraits, string>> = {
+  rehomes: 'a client whose superpeer dies moves to another, and does not shut down',
+  pingsPeers: 'superpeers ping their peers',
+  asksAtOnce: 'searches are parallel',
+  keepsDeadline: 'searches have a deadline',
+  marksIncomplete: 'an incomplete search says so',
+  marksSearches: 'forwarded searches do not loop',
+  ordersRegistrations: 'outdated registrations are ignored',
+  waitsOutRegistration: 'no peer registers with two superpeers',
+  spreadsTransfers: 'a failed transfer tries another peer',
+};

@@ -39,9 +39,21 @@ describe('during and after a partition', () => {
 
   test('the board names the sides, the period, and the servers that one side lacks', () => {
     const { faults, period, rows } = at();
-    expect(faults).toEqual(['From 0:12 to 0:22, a partition separated west (2 hosts) from east (2 hosts).']);
+    expect(faults[0]).toBe('From 0:12 to 0:22, a partition separated west (2 hosts) from east (2 hosts).');
     expect(period).toBe('Requests from 0:12 to 0:22');
-    expect(rows[1].facts).toContain('Only in west: database, agent, gateway, node.');
+    expect(rows[1].facts).toContain('Only west has its database, agent, gateway and node.');
+  });
+
+  test('the head has the share of requests for files of the other side', () => {
+    const { history, world } = runs.tracks[0].simulation;
+    const isWest = ({ issuer }: (typeof history)[number]) => world.process(issuer).host.startsWith('west');
+    const uploads = history.filter(({ operation }) => operation.kind === 'upload');
+    const publishers = new Map(uploads.map((each) => [each.operation.file.name, isWest(each)]));
+    const during = history.filter(({ startUs }) => startUs >= 12 * SECOND && startUs < 22 * SECOND);
+    const crossing = during.filter(
+      (each) => each.operation.kind === 'download' && publishers.get(each.operation.name) !== isWest(each),
+    );
+    expect(at().faults[1]).toContain(`${Math.round((100 * crossing.length) / during.length)}% of the requests`);
   });
 
   test('an earlier moment shows nothing of the future', () => {
@@ -76,22 +88,33 @@ test('a row counts the requests that no process accepted, as the report does', (
 test('a row says what ran on a host that has crashed', () => {
   const crash = 'faults={ at: 12s, crashHost: west-2 }';
   const { faults, rows, isFair } = play({ chord: [crash], news: [...NEWS, crash] }).at();
-  expect(faults).toEqual(['At 0:12, 1 of 4 hosts crashed: west-2.']);
+  expect(faults).toEqual(['At 0:12, 1 of 4 hosts crashed: west-2.', '1 client went down too.']);
   expect(rows.map(({ facts }) => facts[0])).toEqual([
-    'west-2 ran client ben.',
-    'west-2 ran database, agent, client ben.',
+    'It has no servers: west-2 ran 1 of its 4 peers.',
+    'west-2 ran its only database and its only agent.',
   ]);
-  expect(rows[1].facts).toContain('The crash missed its only gateway and node.');
+  expect(rows[0].facts).toContain('Each file is stored on 3 peers.');
+  expect(rows[1].facts).toContain('Not hit this time: west-1, with its only gateway and node.');
   expect(isFair).toBe(true);
 });
 
-test('the board names the traits in which runs differ', () => {
+test('a crash is told with the peers that ran then, whoever left before or joins later', () => {
+  const faults = 'faults=[{ at: 11s, crash: ana }, { at: 12s, crashHost: west-2 }]';
+  const { at } = play({ chord: [faults, 'script={ at: 20s, join: 2 }'] });
+  expect(at(13).faults).toContain('At 0:12, 1 of 4 hosts crashed: west-2.');
+  expect(at().rows[0].facts).toContain('west-2 ran 1 of its 3 peers.');
+});
+
+test('a row says which failures were there before the fault, and for which files', () => {
+  const gossip = ['system=gossip', 'config={ t1: 500ms, t2: 250ms }', 'workload.1.request.latest=12'];
+  const { facts } = play({ gossip: [...gossip, 'faults={ at: 25s, crashHost: west-2 }'] }).at().rows[0];
+  expect(facts[0]).toMatch(/^Already \d+% wrong before the fault, all for files under [12]s old\.$/);
+});
+
+test('the board says what the traits do in which runs differ', () => {
   const text = 'system: supernode\nduration: 2s\nworkload: { find: 1/s }';
-  const [[name]] = Object.entries(createExperiment({ a: [] }, text).runs[0].plan.configInputs?.traits ?? {}).filter(
-    ([, is]) => is === false,
-  );
-  expect(play({ off: [], on: [`traits.${name}=true`] }, text).at().traits).toEqual([
-    `Only on has these traits (feature flags): ${name}.`,
+  expect(play({ off: [], on: ['traits.failsOver=true'] }, text).at().traits).toEqual([
+    { heading: 'Only in on:', traits: [{ name: 'failsOver', text: 'nodes fail over to another supernode' }] },
   ]);
 });
 

@@ -54,21 +54,20 @@ test('a fault gives the same runs, whether or not the user had looked ahead', ()
   expect(returned.act(goTo(Infinity), goTo(15), CRASH, goTo(Infinity)).board).toEqual(board);
   expect(returned.listFingerprints()).toEqual(direct.listFingerprints());
   expect(board).toMatchObject({
-    faults: ['At 0:15, 1 of 4 hosts crashed: west-1.'],
+    faults: ['At 0:15, 1 of 4 hosts crashed: west-1.', '1 client went down too.'],
     period: 'Requests from 0:15 to 0:30',
   });
 });
 
-test('an opened run has the faults of the user, and undo takes them back', () => {
-  const { session, act, listFingerprints } = open();
+test('undo takes back the faults of the user', () => {
+  const { act, listFingerprints } = open();
   const playAlone = (run: number) => {
-    const simulation = new Simulation(session.runs.planOf(run));
+    const simulation = new Simulation(experiment.runs[run].plan);
     simulation.run();
     return simulation.fingerprint;
   };
   const untouched = [0, 1].map(playAlone);
   act(goTo(15), { kind: 'whatIf', fault: 'partition', hosts: ['east-1'] }, goTo(Infinity));
-  expect([0, 1].map(playAlone)).toEqual(listFingerprints());
   expect(listFingerprints()).not.toEqual(untouched);
   act({ kind: 'undo' });
   expect(listFingerprints()).toEqual(untouched);

@@ -1,7 +1,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import { renderToString } from 'ink';
 import { createElement } from 'react';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { SECOND } from '../../../sim/base/time.ts';
 import { renderFrame } from '../../../tui/frame.tsx';
 import { SideBySideControls } from '../../../tui/side-by-side/controls.ts';
@@ -25,7 +25,12 @@ function open(size = { columns: 80, rows: 24 }, ascii = false) {
     playing: false,
     atUs: 20 * SECOND,
   } as const;
-  const controls = new SideBySideControls({ ...settings, experiment, clock, changed: () => {}, quit: () => {}, fail });
+  const files = new Map<string, string>();
+  const save = (path: string, text: string) => Boolean(files.set(path, text));
+  const runs = experiment.runs.map((run) => ({ ...run, save }));
+  const quit = vi.fn();
+  const hooks = { changed: () => {}, quit, fail };
+  const controls = new SideBySideControls({ ...settings, ...hooks, experiment: { ...experiment, runs }, clock });
   const press = (...keys: readonly string[]) => {
     clock.pass(500);
     for (const key of keys) {
@@ -40,7 +45,7 @@ function open(size = { columns: 80, rows: 24 }, ascii = false) {
     else onFrame(renderFrame(controls.opened));
     return stripVTControlCharacters(rows.join('\n'));
   };
-  return { controls, press };
+  return { controls, press, files, quit };
 }
 
 test.each([
@@ -73,8 +78,47 @@ test('Enter opens the selected run with the same counts, and Esc returns to all 
 test('x crashes a host in all runs, and t takes that back', () => {
   const { press } = open();
   expect(press('0', 'g', ...'0:08', 'enter', 'x')).toMatch(/in all runs at 0:08.*west-2 +ben/s);
-  expect(press('down', 'c', 'right').match(/west-2 ran client ben/g)).toHaveLength(2);
+  expect(press('down', 'c', 'right').match(/west-2 ran 1 of its 4 peers/g)).toHaveLength(2);
   expect(press('t')).toContain('No fault so far.');
+});
+
+const BRANCH = ['s', ...'ana', 'enter', 'x', 'c', 'escape'];
+const BOOKMARK = ['b', ...'look', 'enter'];
+
+test.each([
+  ['a branch', BRANCH, 'This branch is not saved'],
+  ['a branch that is not on the screen', [...BRANCH, 't'], 'Another branch is not saved'],
+  ['a bookmark', BOOKMARK, 'Some bookmarks are not recorded'],
+])('Esc and q ask before they drop %s of an opened run', (_, keys, warning) => {
+  const { controls, press, quit } = open();
+  press('enter', ...keys);
+  expect(press('q')).toMatch(new RegExp(`${warning}.* q again drops`));
+  expect(press('escape')).toMatch(new RegExp(`${warning}.* esc again drops`));
+  expect(quit).not.toHaveBeenCalled();
+  press('escape');
+  expect(controls.opened).toBeNull();
+});
+
+test('a saved branch has the faults of all runs too, and Esc then does not ask', () => {
+  const { controls, press, files } = open();
+  press('x', 'down', 'c', 'right', 'enter', ...BRANCH, 'w', 'enter', 'escape');
+  expect([...files.values()]).toEqual([expect.stringMatching(/crashHost: .*west-2.*crash: .*ana/s)]);
+  expect(controls.opened).toBeNull();
+});
+
+test('an opened run is the run of its row, with the faults of the user, which Esc does not drop', () => {
+  const { controls, press } = open();
+  press('x', 'down', 'c', 'G', 'enter');
+  const { fingerprint } = controls.session.runs.tracks[0].simulation;
+  expect(controls.opened?.session.player.simulation.fingerprint).toBe(fingerprint);
+  expect(press('escape')).toContain('t undo');
+});
+
+test('? shows the keys, and the facts for which the row has no room', () => {
+  const { controls, press } = open();
+  expect(press('?')).toContain('Take back your faults.');
+  expect(press('pagedown')).toContain(controls.read().board?.rows[0].facts.at(-1));
+  expect(press('escape')).toContain('▸chord');
 });
 
 test('rows that do not fit scroll with the selection, and the screen says so', () => {

@@ -3,6 +3,7 @@ import type { CSSProperties } from 'react';
 import type { Board, BoardRow, Strip } from '../../../../player/side-by-side/board.ts';
 import { formatPercent, formatTime } from '../../../../player/side-by-side/format.ts';
 import { type Cell, markCell } from '../../../../player/side-by-side/marks.ts';
+import { formatDuration } from '../../../../sim/base/time.ts';
 import { t, tRun } from '../language/t.ts';
 
 const CLASSES = ['correct', 'wrong', 'noResult'] as const;
@@ -16,12 +17,15 @@ const joinSentences = (sentences: readonly string[]) => sentences.map(tRun).join
 export function BoardView({ board, onOpen }: { readonly board: Board; readonly onOpen: (run: number) => void }) {
   const { phases, rows, meanings } = board;
   const names = { correct: board.isJudged ? t('correct') : t('done'), wrong: t('wrong'), noResult: t('no result') };
+  const cells = rows.flatMap(({ strips }) => strips.flatMap((strip) => strip.cells.flat()));
+  const isAnyWaiting = cells.some((cell) => markCell(cell).kind === 'open');
   return (
     <section
       className="board"
       style={{ '--phases': phases.map(({ cells }) => `minmax(0, ${cells}fr)`).join(' ') } as CSSProperties}
     >
       <h1>{joinSentences(board.faults)}</h1>
+      {board.caveat !== null && <p>{tRun(board.caveat)}</p>}
       <p className={board.isFair ? 'conditions' : 'conditions unfair'}>{joinSentences(board.conditions)}</p>
       <div className="line heads">
         <div className="phases">
@@ -38,14 +42,25 @@ export function BoardView({ board, onOpen }: { readonly board: Board; readonly o
               {names[name]}
             </b>
           ))}
-          <span>{t('ended')}</span>
+          <span>{t('total')}</span>
         </div>
       </div>
       {rows.map((row, index) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: two levels may have one label, and rows never move
         <Row key={index} row={row} onOpen={() => onOpen(index)} />
       ))}
-      {board.traits.length > 0 && <p className="facts">{joinSentences(board.traits)}</p>}
+      {board.traits.map(({ heading, traits }) => (
+        <div key={heading} className="traits">
+          <b>{tRun(heading)}</b>
+          <ul>
+            {traits.map(({ name, text }) => (
+              <li key={name}>
+                {text !== null && tRun(text)} <code>{name}</code>
+              </li>
+            ))}
+          </ul>
+        </div>
+      ))}
       <ul className="meanings">
         <li>
           <i className="wrong" /> <b className="wrong">{names.wrong}</b> {tRun(meanings.wrong)}
@@ -55,6 +70,16 @@ export function BoardView({ board, onOpen }: { readonly board: Board; readonly o
         </li>
         <li>
           <i className="correct" /> <b className="correct">{names.correct}</b>
+        </li>
+        {isAnyWaiting && (
+          <li>
+            <i className="open" /> {t('waiting, not counted')}
+          </li>
+        )}
+        <li>
+          {t('Each bar is {time} of requests, and its height is their share.', {
+            time: formatDuration(phases[0].cellUs),
+          })}
         </li>
       </ul>
     </section>

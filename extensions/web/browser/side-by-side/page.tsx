@@ -9,16 +9,16 @@ import { SECOND } from '../../../../sim/base/time.ts';
 import { FullScreenButton } from '../components/full-screen.tsx';
 import { HomeLink } from '../components/header.tsx';
 import { useKeys } from '../components/keys.ts';
-import { Page } from '../components/page.tsx';
 import { ThemeButton } from '../components/theme.tsx';
+import { useUnloadWarning } from '../components/unload.ts';
 import { formatClock } from '../format.ts';
 import { LanguageMenu } from '../language/menu.tsx';
 import { t, tRun } from '../language/t.ts';
 import { RemoteSession } from '../remote.ts';
 import type { SideBySideFrame } from '../worker/side-by-side.ts';
 import { WorkerClient } from '../worker-client.ts';
-import { BackToAllRuns } from './back.ts';
 import { BoardView } from './board.tsx';
+import { OpenedRun } from './opened-run.tsx';
 import { WhatIf } from './what-if.tsx';
 
 /** With fewer requests in each, a cell would say little. */
@@ -70,7 +70,8 @@ export function SideBySidePage({ workerUrl, run, experiments }: PageProps) {
     const { seed, overrides } = experiment.runs[index];
     const session = new RemoteSession(workerUrl, { ...single, seed, overrides });
     act({ kind: 'pause' });
-    if (frame?.hasInjections) session.act({ kind: 'repeat', injections: frame.injections });
+    // The page shows a failure of the worker.
+    if (frame?.hasInjections) session.call({ kind: 'inheritFaults', injections: frame.injections }).catch(() => {});
     session.act({ kind: 'goTo', timeUs: board?.nowUs ?? 0 });
     setOpened(session);
   };
@@ -91,14 +92,10 @@ export function SideBySidePage({ workerUrl, run, experiments }: PageProps) {
     x: askWhatIf,
   };
   useKeys(opened === null && hosts === null ? ownKeys : {});
+  useUnloadWarning(frame?.hasInjections === true);
+  if (opened !== null) return <OpenedRun session={opened} onClose={back} />;
   if (failure !== null) return <pre className="failure">{failure}</pre>;
   if (frame === null || board === null) return <p className="waiting">{t('Running …')}</p>;
-  if (opened !== null)
-    return (
-      <BackToAllRuns value={back}>
-        <Page session={opened} />
-      </BackToAllRuns>
-    );
   return (
     <div className="side-by-side" aria-busy={frame.isSeeking} data-time={board.nowUs}>
       <header>
@@ -109,6 +106,9 @@ export function SideBySidePage({ workerUrl, run, experiments }: PageProps) {
           <select
             aria-label={t('Experiment')}
             value={experiments.indexOf(experiment)}
+            // Another experiment would drop the user's faults.
+            disabled={frame.hasInjections}
+            title={frame.hasInjections ? t('Undo your faults') : undefined}
             onChange={({ target }) => setExperiment(experiments[target.selectedIndex])}
           >
             {experiments.map(({ label }, index) => (

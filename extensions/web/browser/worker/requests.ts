@@ -18,7 +18,7 @@ import { gradeFile, readAssignments, startGrading } from './grading.ts';
 import { computeOutline } from './outline.ts';
 import { preview } from './preview.ts';
 import { act, openSession, setFilter, setRoomForPanes } from './session.ts';
-import { actSideBySide, listCommonHosts, openSideBySide } from './side-by-side.ts';
+import { actSideBySide, inheritFaults, listCommonHosts, openSideBySide } from './side-by-side.ts';
 import { solve } from './solve.ts';
 import type { WorkerState } from './state.ts';
 import { thumbnail } from './thumbnail.ts';
@@ -37,6 +37,7 @@ const HANDLERS = {
   // Several runs side by side
   openSideBySide,
   actSideBySide,
+  inheritFaults,
   listCommonHosts,
   // Writing a lesson about that run
   pauseAndLocate,

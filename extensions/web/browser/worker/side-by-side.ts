@@ -54,3 +54,9 @@ export function actSideBySide({ action }: { readonly action: SideBySideAction },
 export function listCommonHosts(_: object, { sideBySide }: WorkerState): readonly HostRow[] {
   return sideBySide?.listHosts() ?? [];
 }
+
+/** For an opened run. The rows keep these faults, so they are no unsaved work of that run. */
+export function inheritFaults({ injections }: Pick<SideBySideFrame, 'injections'>, state: WorkerState): void {
+  state.session?.act({ kind: 'repeat', injections });
+  state.savedWork?.update('all branches');
+}

@@ -29,7 +29,25 @@ test('an HTML file shows the rows of the table, opens a run, and injects a fault
   await page.getByLabel('west-2').check();
   await page.getByRole('button', { name: 'Crash' }).click();
   await soon(async () =>
-    expect(await page.locator('.board').textContent()).toContain('west-2 ran database, agent, client ben.'),
+    expect(await page.locator('.board').textContent()).toContain('west-2 ran its only database and its only agent.'),
   );
+
+  // The rows keep that fault, so the way back asks only for what was done in the opened run.
+  const openNews = async () => {
+    await page.getByRole('button', { name: 'news' }).click();
+    await page.locator('[data-fingerprint][aria-busy=false]').waitFor();
+  };
+  await openNews();
+  await page.keyboard.press('Escape');
+  await openNews();
+  await page.keyboard.press('b');
+  await page.getByRole('dialog').getByRole('textbox').first().fill('look');
+  await page.getByRole('dialog').locator('button.main').click();
+  await page.keyboard.press('Escape');
+  const question = page.getByRole('dialog', { name: 'Leave this run?' });
+  await question.getByRole('button', { name: 'Stay here' }).click();
+  await page.getByRole('button', { name: 'All runs' }).click();
+  await question.getByRole('button', { name: 'All runs' }).click();
+  await page.locator('.board').waitFor();
   expect(problems).toEqual([]);
-}, 120_000);
+}, 240_000);

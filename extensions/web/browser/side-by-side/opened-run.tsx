@@ -1,0 +1,36 @@
+/** One of several runs in the ordinary page. It asks before the way back drops a branch or a bookmark. */
+import { useState } from 'react';
+import { Dialog } from '../components/dialog.tsx';
+import { Page } from '../components/page.tsx';
+import { t } from '../language/t.ts';
+import type { RemoteSession } from '../remote.ts';
+import { BackToAllRuns } from './back.ts';
+
+export function OpenedRun({ session, onClose }: { readonly session: RemoteSession; readonly onClose: () => void }) {
+  const [isAsking, setAsking] = useState(false);
+  const back = () => {
+    const { hasEdits, hasChanges, unsaved } = session.getSnapshot();
+    if (hasEdits || hasChanges || unsaved !== null) setAsking(true);
+    else onClose();
+  };
+  const choices = (
+    <>
+      <button type="button" className="main" onClick={() => session.download('exportRecording')}>
+        {t('Save a recording first')}
+      </button>
+      <button type="button" onClick={onClose}>
+        {t('All runs')}
+      </button>
+    </>
+  );
+  return (
+    <BackToAllRuns value={back}>
+      <Page session={session} />
+      {isAsking && (
+        <Dialog title={t('Leave this run?')} close={t('Stay here')} onClose={() => setAsking(false)} choices={choices}>
+          <p>{t('You have changed this run. Your changes will be lost.')}</p>
+        </Dialog>
+      )}
+    </BackToAllRuns>
+  );
+}
