@@ -105,7 +105,9 @@ describe.skipIf(executablePath === undefined)('Raft to play with', () => {
 
     await press('Crash the leader');
     await notice('crash leader');
-    expect(await sentence()).toBe('S4 crashed just now. Not repaired: there is no leader.');
+    expect(await sentence()).toBe(
+      'The network lost a message, and S4 crashed just now. Not repaired: there is no leader.',
+    );
     const event = await eventOf(page);
     await press('One event back');
     await soon(async () => expect(await eventOf(page)).toBe(event - 1));
