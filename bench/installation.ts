@@ -2,10 +2,12 @@
  * The Peerscope that is measured: this working tree, or a revision of it, started in one of the
  * ways that users have. Revisions and packages are prepared in `out/bench/`, and revisions are kept.
  */
+
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { orNull } from '../loader/process/errors.ts';
 
 export const ROOT = fileURLToPath(new URL('..', import.meta.url));
 export const CACHE = join(ROOT, 'out/bench');
@@ -29,19 +31,8 @@ export const ENV = Object.fromEntries(
 
 /** The commit that a revision names; null if there is none. */
 export function findCommit(revision: string): string | null {
-  try {
-    return execute(
-      ROOT,
-      'git',
-      'rev-parse',
-      '--verify',
-      '--short=8',
-      '--end-of-options',
-      `${revision}^{commit}`,
-    ).trim();
-  } catch {
-    return null;
-  }
+  const args = ['rev-parse', '--verify', '--short=8', '--end-of-options', `${revision}^{commit}`];
+  return orNull(() => execute(ROOT, 'git', ...args).trim());
 }
 
 /** @param commit null for the working tree. */

@@ -51,24 +51,20 @@ const SEEK_END = `new Promise((resolve) => {
 export async function measurePages(setup: Setup): Promise<Sample> {
   const lessonFile = writePage([LESSON], 'lesson.html', setup);
   const runFile = writePage(RUN, 'run.html', setup);
-  const browser = await launch();
-  try {
-    const lesson = await openPage(browser, pathToFileURL(lessonFile).href);
-    const contentSeconds = await lesson.evaluate<number>(CONTENT_TIME);
-    await lesson.close();
-    const site = await measureSite(browser, setup);
-    const run = await openPage(browser, pathToFileURL(runFile).href);
-    await run.getByRole('button', { name: 'Play', exact: true }).click();
-    const metrics = {
-      'lesson: MB': statSync(lessonFile).size / 1e6,
-      'lesson: content s': contentSeconds,
-      ...site,
-      ...(await measurePlay(browser, run)),
-    };
-    return { metrics, work: `the first lesson, and ${PLAY_SECONDS} s of play` };
-  } finally {
-    await browser.close();
-  }
+  await using browser = await launch();
+  const lesson = await openPage(browser, pathToFileURL(lessonFile).href);
+  const contentSeconds = await lesson.evaluate<number>(CONTENT_TIME);
+  await lesson.close();
+  const site = await measureSite(browser, setup);
+  const run = await openPage(browser, pathToFileURL(runFile).href);
+  await run.getByRole('button', { name: 'Play', exact: true }).click();
+  const metrics = {
+    'lesson: MB': statSync(lessonFile).size / 1e6,
+    'lesson: content s': contentSeconds,
+    ...site,
+    ...(await measurePlay(browser, run)),
+  };
+  return { metrics, work: `the first lesson, and ${PLAY_SECONDS} s of play` };
 }
 
 /** The frame rate drops abruptly when the cores are busy, so compare the processor time of an update. */
@@ -85,19 +81,15 @@ async function measurePlay(browser: Browser, page: Page): Promise<Record<string,
 
 export async function measureTimeline(setup: Setup): Promise<Sample> {
   const file = writePage(['chord-churn'], 'run.html', setup);
-  const browser = await launch();
-  try {
-    // The outline is a run of its own, in another worker.
-    const page = await openPage(browser, pathToFileURL(file).href, '.timeline [data-complete=true]');
-    const end = await page.locator('.timeline [role=slider]').getAttribute('aria-valuemax');
-    const readSeconds = await openProcessorClock(browser);
-    const before = await readSeconds();
-    const wallSeconds = await page.evaluate<number>(SEEK_END);
-    const metrics = { 'processor s': (await readSeconds()) - before, 'wall s': wallSeconds };
-    return { metrics, work: `a jump to ${end} s` };
-  } finally {
-    await browser.close();
-  }
+  await using browser = await launch();
+  // The outline is a run of its own, in another worker.
+  const page = await openPage(browser, pathToFileURL(file).href, '.timeline [data-complete=true]');
+  const end = await page.locator('.timeline [role=slider]').getAttribute('aria-valuemax');
+  const readSeconds = await openProcessorClock(browser);
+  const before = await readSeconds();
+  const wallSeconds = await page.evaluate<number>(SEEK_END);
+  const metrics = { 'processor s': (await readSeconds()) - before, 'wall s': wallSeconds };
+  return { metrics, work: `a jump to ${end} s` };
 }
 
 /** @returns a function that reads the processor time of all the browser's processes, in seconds. */
@@ -114,21 +106,17 @@ async function measureSite(browser: Browser, { installation, scratch }: Setup): 
   execute(installation.folder, program, ...words, 'web', '--build', folder, '--force');
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => /\.\w+$/.test(name));
   const files = new Map(names.map((name) => [name.replaceAll('\\', '/'), readFileSync(join(folder, name))]));
-  const server = await serve(files, 0);
+  await using server = await serve(files, 0);
   const measureContent = async (path: string, content?: string) => {
     const page = await openPage(browser, `http://127.0.0.1:${(server.address() as AddressInfo).port}/${path}`, content);
     return page.evaluate<number>(CONTENT_TIME).finally(() => page.close());
   };
   const loaded = [SITE_LESSON, 'page.js', 'page.css', 'engine.js'];
-  try {
-    return {
-      'site lesson: MB': loaded.reduce((bytes, name) => bytes + (files.get(name)?.length ?? 0), 0) / 1e6,
-      'site lesson: content s': await measureContent(SITE_LESSON),
-      'start page: content s': await measureContent('index.html', 'h1'),
-    };
-  } finally {
-    server.close();
-  }
+  return {
+    'site lesson: MB': loaded.reduce((bytes, name) => bytes + (files.get(name)?.length ?? 0), 0) / 1e6,
+    'site lesson: content s': await measureContent(SITE_LESSON),
+    'start page: content s': await measureContent('index.html', 'h1'),
+  };
 }
 
 function writePage(args: readonly string[], name: string, { installation, scratch }: Setup): string {

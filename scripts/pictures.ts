@@ -43,6 +43,7 @@ const COMPARISONS = {
 };
 
 const names = process.argv.slice(2);
+const peerscope = (...args: string[]) => execFileSync('node', ['scripts/sim.mjs', ...args], { stdio: 'ignore' });
 const isWanted = (name: string) => names.length === 0 || names.includes(name);
 
 using folder = mkdtempDisposableSync(join(tmpdir(), 'peerscope-'));
@@ -51,7 +52,7 @@ mkdirSync('docs/pictures', { recursive: true });
 for (const { name, scenario, at, vary = [], click, key, isDark } of PICTURES.filter(({ name }) => isWanted(name))) {
   const file = join(folder.path, `${name}.html`);
   const options = vary.flatMap((factor) => ['--vary', factor]);
-  execFileSync('node', ['scripts/sim.mjs', 'page', scenario, ...options, '--out', file], { stdio: 'ignore' });
+  peerscope('page', scenario, ...options, '--out', file);
   const page = await browser.newPage({
     viewport: { width: 1280, height: 800 },
     colorScheme: isDark ? 'dark' : 'light',
@@ -70,8 +71,7 @@ for (const { name, scenario, at, vary = [], click, key, isDark } of PICTURES.fil
   console.log(`docs/pictures/${name}.png`);
 }
 if (isWanted('study')) {
-  const study = ['study', 'scenarios/studies/papers/chord-figure-10b.yaml', '--out', folder.path];
-  execFileSync('node', ['scripts/sim.mjs', ...study], { stdio: 'ignore' });
+  peerscope('study', 'scenarios/studies/papers/chord-figure-10b.yaml', '--out', folder.path);
   const page = await browser.newPage({ viewport: { width: 1000, height: 760 }, colorScheme: 'light' });
   await page.goto(pathToFileURL(join(folder.path, 'report.html')).href);
   await page.screenshot({ path: 'docs/pictures/study.png' });
@@ -80,9 +80,7 @@ if (isWanted('study')) {
 for (const [name, plot] of Object.entries(COMPARISONS).filter(([name]) => isWanted(`comparison-${name}`))) {
   const [study] = name.split('-');
   const out = join(folder.path, study);
-  execFileSync('node', ['scripts/sim.mjs', 'study', `studies/comparison/${study}`, '--out', out], {
-    stdio: 'ignore',
-  });
+  peerscope('study', `studies/comparison/${study}`, '--out', out);
   copyFileSync(join(out, `plot-${plot}.svg`), `docs/pictures/comparison-${name}.svg`);
   console.log(`docs/pictures/comparison-${name}.svg`);
 }

@@ -3,6 +3,7 @@
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { hasLedger, isLedgerMetric } from '../../sim/contract/ledger.ts';
 import { HIT_RATE } from '../../sim/contract/metric-table.ts';
+import { findBase } from '../../sim/contract/modification.ts';
 import { PACKET_BYTES } from '../../sim/engine/network/transfers.ts';
 import { COMMON_REQUEST, FILE_SETTINGS, findPeerRole } from '../../sim/scenario/common-names.ts';
 import type { Problems } from '../../sim/scenario/errors/problem.ts';
@@ -61,7 +62,7 @@ const CONDITIONS: Readonly<Record<string, Condition>> = {
     ],
   },
   'popular files': {
-    read: (plan) => (ranksOwnFiles(plan) ? findBaseName(plan) : null),
+    read: (plan) => (ranksOwnFiles(plan) ? findBase(plan.system) : null),
     explain: () =>
       `Under Zipf, each system's own operation ranks the files in its own order: use \`${COMMON_REQUEST}\` in all workloads.`,
   },
@@ -200,14 +201,9 @@ function listPeers({ participants, system }: Plan): Plan['participants'] {
   return participants.filter((participant) => participant.role === role);
 }
 
-/** A modification has the nodes and files of its built-in system. */
-function findBaseName({ system }: Plan): string {
-  return system.modification?.base ?? system.name;
-}
-
 /** The system's name stands for its default. */
 function countNodes(plan: Plan): number | string {
-  return plan.nodes ?? (listPeers(plan).length || findBaseName(plan));
+  return plan.nodes ?? (listPeers(plan).length || findBase(plan.system));
 }
 
 /** The files of each peer; null if the system chooses some. */
@@ -228,7 +224,7 @@ function readFiles(plan: Plan): unknown {
   if (named !== null) return [named, listUnownedFiles(plan)];
   if (!generatesFiles(plan)) return null;
   const settings = Object.entries(plan.configInputs?.settings ?? {}).filter(([key]) => FILE_SETTINGS.includes(key));
-  return [findBaseName(plan), settings, listPeers(plan).map((peer) => peer.settings.files)];
+  return [findBase(plan.system), settings, listPeers(plan).map((peer) => peer.settings.files)];
 }
 
 function generatesFiles(plan: Plan): boolean {

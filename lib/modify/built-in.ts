@@ -1,4 +1,5 @@
 /** What `modify` must know of each built-in system, and cannot read from a `System`. */
+
 import type { ChordTypes } from '../../protocols/chord/types.ts';
 import { countReceipt } from '../../protocols/gossip/sending.ts';
 import type { PeerState } from '../../protocols/gossip/state.ts';
@@ -8,6 +9,7 @@ import type { SupernodeTypes } from '../../protocols/supernode/types.ts';
 import type { SuperpeerTypes } from '../../protocols/superpeer/types.ts';
 import { sumOf } from '../../sim/base/collections.ts';
 import type { EffectList } from '../../sim/contract/context.ts';
+import { findBase } from '../../sim/contract/modification.ts';
 import {
   bytesOf,
   type Effect,
@@ -61,11 +63,6 @@ const BUILT_IN: Readonly<Record<string, BuiltIn>> = {
     optionalFields: toKeys('storing'),
   } satisfies BuiltIn<SuperpeerTypes>,
 };
-
-/** The name of the built-in system, also for a modification of that system. */
-export function findBase(system: System): string {
-  return system.modification?.base ?? system.name;
-}
 
 /** Nothing is known of a copy that a user has renamed. */
 export function findBuiltIn(system: System): BuiltIn {

@@ -1,6 +1,8 @@
 /** Which file an import of `peerscope` or zod in a user's module means, also if their project has neither. */
+
 import { createRequire } from 'node:module';
 import { basename } from 'node:path';
+import { orNull } from '../process/errors.ts';
 
 /** In the bundle, this file is part of another one, and all modules of Peerscope lie beside it. */
 const isBundled = !basename(import.meta.url).startsWith('peerscope-modules.');
@@ -18,10 +20,5 @@ export function resolvePeerscopeModule(specifier: string, importer: string | und
 }
 
 function isInstalled(name: string, importer: string | undefined): boolean {
-  try {
-    createRequire(importer ?? import.meta.url).resolve(name);
-    return true;
-  } catch {
-    return false;
-  }
+  return orNull(() => createRequire(importer ?? import.meta.url).resolve(name)) !== null;
 }

@@ -210,8 +210,6 @@ function collectLosses(
     losses.push({
       from: entry.peer,
       to: entry.process,
-      timeUs: entry.timeUs,
-      event: entry.event,
       isOnTheWay: isLostInTransit(entry),
       get text() {
         return texts.entry(entry);

@@ -28,15 +28,12 @@ function inSource(frame) {
 
 /** @param {string} url */
 function mapOf(url) {
-  let map = maps.get(url);
-  if (map === undefined) {
+  return maps.getOrInsertComputed(url, () => {
     try {
       // In threads and child processes, Node has the maps of the user's modules.
-      map = findSourceMap(url) ?? new SourceMap(JSON.parse(readFileSync(`${fileURLToPath(url)}.map`, 'utf8')));
+      return findSourceMap(url) ?? new SourceMap(JSON.parse(readFileSync(`${fileURLToPath(url)}.map`, 'utf8')));
     } catch {
-      map = null; // not of the bundle
+      return null; // not of the bundle
     }
-    maps.set(url, map);
-  }
-  return map;
+  });
 }

@@ -14,6 +14,11 @@ export interface Modification {
   readonly changes: readonly Change[];
 }
 
+/** The name of the built-in system, also for a modification of that system. */
+export function findBase(system: { readonly name: string; readonly modification?: Modification | undefined }): string {
+  return system.modification?.base ?? system.name;
+}
+
 /** A user's function in a modification: a rule, a start, or the handler of an input. */
 export interface Change {
   readonly name: string;

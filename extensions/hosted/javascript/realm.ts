@@ -75,15 +75,12 @@ export function startRealm(
 
 /** All realms of a program share the compiled code. Each line keeps its number. */
 function compileOnce(file: BundledFile): vm.Script {
-  let script = scripts.get(file);
-  if (script === undefined) {
+  return scripts.getOrInsertComputed(file, () => {
     const variables = 'exports, require, module, __filename, __dirname, $import, $importMeta, $link';
     // Two functions, so that the file may declare a `__dirname` of its own.
     const source = `(function (${variables}) { return ${file.code}})`;
-    script = new vm.Script(source, { filename: file.name });
-    scripts.set(file, script);
-  }
-  return script;
+    return new vm.Script(source, { filename: file.name });
+  });
 }
 
 /** The real time and memory of a step. Short steps never ask, and so cost nothing. */

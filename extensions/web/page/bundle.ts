@@ -19,9 +19,7 @@ const made = new Map<string, Promise<Bundle>>();
 /** @param modules those with more systems, such as the user's own. */
 export function bundle(...modules: readonly (Code | null)[]): Promise<Bundle> {
   const own = modules.filter((module) => module !== null);
-  const found = made.get(JSON.stringify(own)) ?? make(own);
-  made.set(JSON.stringify(own), found);
-  return found;
+  return made.getOrInsertComputed(JSON.stringify(own), () => make(own));
 }
 
 async function make(own: readonly Code[]): Promise<Bundle> {
@@ -70,9 +68,7 @@ const built = new Map<string, ReturnType<typeof buildAsset>>();
 async function keepAsset(entry: string): Promise<string> {
   const build = () => buildAsset(entry);
   if (BUNDLE !== null) return keepBuilt(join(BUNDLE, `${packedName(entry)}.json`), PROJECT, build);
-  const found = built.get(entry) ?? build();
-  built.set(entry, found);
-  return (await found).text;
+  return (await built.getOrInsertComputed(entry, build)).text;
 }
 
 /** @returns also the files that it was made from. */

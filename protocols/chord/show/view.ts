@@ -50,13 +50,6 @@ export interface SelectedView {
   readonly id: number;
   readonly predecessor: PointerView | null;
   readonly successors: readonly PointerView[];
-  /** What it holds for the ring. `own`: it is responsible; otherwise a copy. */
-  readonly files: readonly FileView[];
-}
-
-export interface FileView {
-  readonly key: number;
-  readonly own: boolean;
 }
 
 /** More dots on one arc would add no information. */
@@ -128,13 +121,11 @@ function keysOn(state: PeerState): readonly number[] {
 }
 
 function selectedView(ring: Ring, address: Address): SelectedView {
-  const { state } = ring.world.process(address);
-  const { me, predecessor, successors, store } = state;
+  const { me, predecessor, successors } = ring.world.process(address).state;
   return {
     address,
     id: me.id,
     predecessor: predecessor === null ? null : pointer(ring, predecessor, memberBefore(ring, me)),
     successors: successors.map((peer, offset) => pointer(ring, peer, memberAfter(ring, me, offset))),
-    files: store.map(({ key }) => ({ key, own: isResponsible(state, key) === true })),
   };
 }

@@ -5,14 +5,11 @@ import { findExcess, TOO_DEEP } from './limits.ts';
 
 export const TWICE = 'duplicate key in this map';
 
-/**
- * A text beyond the limits gives an empty document with one error.
- * @param schema `failsafe` reads each value as text.
- */
-export function parseYaml(text: string, schema: 'core' | 'failsafe' = 'core'): Document.Parsed {
+/** A text beyond the limits gives an empty document with one error. */
+export function parseYaml(text: string): Document.Parsed {
   const excess = findExcess(text);
   // The parser's own search for duplicate keys takes square time.
-  const options = { prettyErrors: false, version: '1.2', schema, merge: false, uniqueKeys: false } as const;
+  const options = { prettyErrors: false, version: '1.2', merge: false, uniqueKeys: false } as const;
   const document = parseDocument(excess === null ? text : '', options);
   const { errors } = document;
   const overflow = errors.find(({ code }) => code === 'RESOURCE_EXHAUSTION');

@@ -62,7 +62,7 @@ describe('losses', () => {
   const time = (factor: number): Speed => ({ kind: 'time', factor });
 
   it('of the last event are shown while the run is paused', () => {
-    const loss = { from: 2, timeUs: 1e6, event: 6, isOnTheWay: true, text: 'beat, lost in transit' };
+    const loss = { from: 2, isOnTheWay: true, text: 'beat, lost in transit' };
     const { act, goTo } = open(LOSSY);
     expect(goTo(1.00005).view.losses).toEqual([0, 1].map((to) => ({ ...loss, to })));
     expect(act({ kind: 'step', events: 1 }).view.losses).toEqual([]);

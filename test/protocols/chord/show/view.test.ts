@@ -53,12 +53,11 @@ describe('the ring', () => {
 });
 
 describe('the selected peer', () => {
-  test('has its predecessor, its list and its files', () => {
-    const ring = ringWith().at(8, 'upload', { file: 'K7', key: 7 });
+  test('has its predecessor and its list', () => {
+    const ring = ringWith();
     const { selected } = pictureOf(ring, ring.process(8).address);
     expect(selected).toMatchObject({ id: 8, predecessor: { id: 1, state: 'right' } });
     expect(selected?.successors.map(({ id }) => id)).toEqual([14, 21]);
-    expect(selected?.files).toEqual([{ key: 7, own: true }]);
   });
 
   test('marks what is not as it should be', () => {

@@ -21,9 +21,9 @@ function pictureAt(us: number, selected: number | null = null) {
 describe('the picture', () => {
   test('shows the indexes side by side, with strikes', () => {
     const { supernodes, nodes } = pictureAt(16 * SECOND, 1);
-    expect(supernodes.map(({ name, selected, nodes }) => [name, selected, nodes.map((one) => one.name)])).toEqual([
-      ['supernode-1', false, ['node-1', 'node-3']],
-      ['supernode-2', true, ['node-2', 'node-4']],
+    expect(supernodes.map(({ name, selected, nodes }) => [name, selected, nodes.map((one) => one.address)])).toEqual([
+      ['supernode-1', false, [2, 4]],
+      ['supernode-2', true, [3, 5]],
     ]);
     expect(supernodes[1].nodes[0]).toMatchObject({ alive: false, strikes: 1 });
     expect(supernodes[1].index).toEqual([
