@@ -20,7 +20,8 @@ export interface Tarball {
 const CODE_CACHE = 'compiled';
 
 const PAGES = ['README.md', 'CHANGELOG.md'];
-const RELATIVE_LINK = /\[([^\]]*)\]\(([^):#]+)(#[^)]*)?\)/g;
+/** The groups are the text, the path, and the section. */
+export const RELATIVE_LINK = /\[([^\]]*)\]\(([^):#]+)(#[^)]*)?\)/g;
 
 /** @throws InputError if that fails. */
 export function pack(): Tarball {
@@ -40,19 +41,28 @@ export function pack(): Tarball {
 
 /** Rewrites the files beside `build/`, which were written for a clone. */
 export function adaptToPackage(folder: string): void {
-  const rewrite = (name: string, change: (text: string) => string) =>
-    writeFileSync(join(folder, name), change(readFileSync(join(folder, name), 'utf8')));
-  rewrite('package.json', (text) => {
+  rewrite(join(folder, 'package.json'), (text) => {
     // npm would warn about the scripts and the tools.
     const { scripts, devDependencies, workspaces, allowScripts, ...manifest } = JSON.parse(text);
     return `${JSON.stringify(manifest, null, 2)}\n`;
   });
-  // The manual and the scenarios are in `build/`. The package has no sources, so a link to one becomes text.
-  const relink = (link: string, text: string, path: string, section = '') => {
-    if (PAGES.includes(path) || path.startsWith('build/')) return link;
-    return existsSync(join(folder, 'build', path)) ? `[${text}](build/${path}${section})` : text;
-  };
-  for (const name of PAGES) rewrite(name, (text) => text.replace(RELATIVE_LINK, relink));
+  linkToBuild(folder);
+}
+
+/** In the package, the manual and the scenarios are in `build/`. */
+export function linkToBuild(folder: string): void {
+  const relink = (link: string, text: string, path: string, section = '') =>
+    existsSync(join(folder, 'build', path)) ? `[${text}](build/${path}${section})` : link;
+  for (const name of PAGES) rewrite(join(folder, name), (text) => text.replace(RELATIVE_LINK, relink));
+}
+
+/** The inverse of `linkToBuild`. */
+export function linkToSources(folder: string): void {
+  for (const name of PAGES) rewrite(join(folder, name), (text) => text.replaceAll('](build/', ']('));
+}
+
+function rewrite(file: string, change: (text: string) => string): void {
+  writeFileSync(file, change(readFileSync(file, 'utf8')));
 }
 
 function outputOf({ status, stdout, stderr, error }: SpawnSyncReturns<string>): string {

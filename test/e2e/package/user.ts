@@ -86,7 +86,8 @@ async function packOnce(): Promise<string> {
   const isFirst = mkdirSync(source, { recursive: true }) !== undefined;
   if (isFirst)
     await cloneInto(source)
-      .then(() => type(source, 'npm pack'))
+      // Packing must leave the clone as it was.
+      .then(() => type(source, 'npm pack && git diff --exit-code'))
       .finally(() => writeFileSync(done, ''));
   // The time limit of the test ends this.
   while (!existsSync(done)) await setTimeout(100);
