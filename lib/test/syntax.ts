@@ -5,7 +5,7 @@
 import type { AnyNode, Function as FunctionNode } from 'acorn';
 import { full } from 'acorn-walk';
 import { parseAs } from '../../loader/typescript/parse.ts';
-import type { PropertySyntax } from '../../sim/contract/property.ts';
+import type { HelperCall, PropertySyntax } from '../../sim/contract/property.ts';
 
 export interface ParsedFunction {
   /** The text to which the positions of the nodes refer. */
@@ -26,17 +26,16 @@ export function parseFunction(given: unknown): ParsedFunction | null {
 
 /** @param observe feeds the memory of the check, if it has one. */
 export function readSyntax(check: unknown, observe?: unknown): PropertySyntax {
-  const parseAll = (given: readonly unknown[]) => given.flatMap((each) => parseFunction(each) ?? []);
+  const parseAll = (given: readonly unknown[], calls: readonly HelperCall[] = []) =>
+    [...given, ...calls.map(({ problemOf }) => problemOf)].flatMap((each) => parseFunction(each) ?? []);
   return {
     check,
-    dropsVerdict: (calls) => parseAll([check, ...calls.map(({ problemOf }) => problemOf)]).some(dropsVerdict),
-    mayDropFinding: ({ problemOf, found }) =>
-      parseAll([check]).some((parsed) => discardsCallWith(problemOf, parsed)) &&
-      (found || parseAll([problemOf]).some(({ root }) => returnsVerdict(root))),
-    listCompared: (field, calls) =>
-      parseAll([check, observe, ...calls.map(({ problemOf }) => problemOf)]).flatMap((each) =>
-        listCompared(field, each),
-      ),
+    dropsVerdict: (calls) => parseAll([check], calls).some(dropsVerdict),
+    locateDiscard({ problemOf, found }) {
+      const canFind = found || parseAll([problemOf]).some(({ root }) => returnsVerdict(root));
+      return (canFind && parseAll([check]).map((each) => locateDiscard(problemOf, each))[0]) || null;
+    },
+    listCompared: (field, calls) => parseAll([check, observe], calls).flatMap((each) => listCompared(field, each)),
   };
 }
 
@@ -49,76 +48,72 @@ function listNodes(root: AnyNode): readonly AnyNode[] {
 
 const isFunction = (node?: AnyNode): node is FunctionNode & AnyNode => node !== undefined && 'params' in node;
 
-/** `b` for `a.b` and `a?.b`. */
-export function nameMember(node: AnyNode): string {
-  if (node.type === 'ChainExpression') return nameMember(node.expression);
-  return node.type === 'MemberExpression' && !node.computed && 'name' in node.property ? node.property.name : '';
+/** `b` for `a.b`. */
+export const nameMember = (node: AnyNode): string =>
+  node.type === 'MemberExpression' && !node.computed && 'name' in node.property ? node.property.name : '';
+
+/** The parts that can give an expression its value. The left side of `&&` or `||` is a condition. */
+function listValues(node: AnyNode): readonly AnyNode[] {
+  if (node.type === 'ConditionalExpression') return [node.consequent, node.alternate].flatMap(listValues);
+  if (node.type === 'LogicalExpression')
+    return node.operator === '??' ? [node.left, node.right].flatMap(listValues) : listValues(node.right);
+  return node.type === 'ChainExpression' ? [node.expression] : [node];
 }
 
 const listDiscarded = (nodes: readonly AnyNode[]) =>
-  nodes.flatMap((node) => (node.type === 'ExpressionStatement' && !('directive' in node) ? node.expression : []));
-
-/** Whether it computes a verdict that nobody gets, as in `{ peers.every(isFine); }`. */
-function dropsVerdict({ root: { body }, nodes }: ParsedFunction): boolean {
-  if (body.type !== 'BlockStatement') return isIdleLoop(body, ['forEach'], true);
-  const [last] = listDiscarded(body.body.slice(-1));
-  const drops = (node: AnyNode) => isVerdict(node) || isIdleLoop(node, ['forEach', 'map', 'every', 'some'], true);
-  return listDiscarded(nodes).some(drops) || (last !== undefined && isIdleLoop(last, ['every', 'some', 'find'], false));
-}
+  nodes.flatMap((node) => (node.type === 'ExpressionStatement' && !node.directive ? listValues(node.expression) : []));
 
 function isVerdict(node: AnyNode): boolean {
-  if (node.type === 'ConditionalExpression') return [node.consequent, node.alternate].some(isVerdict);
-  if (node.type === 'LogicalExpression') return isVerdict(node.right);
   if (node.type === 'Literal') return typeof node.value === 'string' || node.value === false;
+  if (node.type === 'UnaryExpression') return node.operator === '!';
   return node.type === 'TemplateLiteral' || node.type === 'BinaryExpression';
 }
 
 function returnsVerdict({ body }: FunctionNode): boolean {
   const returned = listNodes(body).flatMap((node) => (node.type === 'ReturnStatement' && node.argument) || []);
-  return [body, ...returned].some(isVerdict);
+  return [body, ...returned].flatMap(listValues).some(isVerdict);
 }
 
-/** A call of one of these methods that has no effect. Any call whose value is unused may be an assertion. */
-function isIdleLoop(node: AnyNode, methods: readonly string[], needsVerdict: boolean): boolean {
-  if (node.type !== 'CallExpression' || !methods.includes(nameMember(node.callee))) return false;
-  const [callback] = node.arguments;
-  if (!isFunction(callback)) return !needsVerdict;
-  const hasEffect = listNodes(callback).some(({ type }) => /^(Throw|Assignment|Update|ExpressionStatement)/.test(type));
-  // `expect(a).toBe(b)`.
-  const mayAssert = 'callee' in callback.body && listNodes(callback.body.callee).some((each) => 'callee' in each);
-  return !hasEffect && (returnsVerdict(callback) || (!needsVerdict && !mayAssert));
+/** Whether it computes a verdict that nobody gets, as in `{ peers.every(isFine); }`. */
+function dropsVerdict({ nodes }: ParsedFunction): boolean {
+  const discarded = listDiscarded(nodes);
+  const isIdleLoop = (node: AnyNode) => {
+    if (node.type !== 'CallExpression' || node.arguments.length !== 1) return false;
+    const [method, callback] = [nameMember(node.callee), node.arguments[0]];
+    if (method !== 'forEach' && !(discarded.includes(node) && /^(map|every|some|find)$/.test(method))) return false;
+    // What a callback calls may fill a variable that is read later, or be an assertion such as `expect(a).toBe(b)`.
+    const isLastTest = !/forEach|map/.test(method) && !nodes.some((each) => 'name' in each && each.start > node.end);
+    if (!isFunction(callback)) return isLastTest;
+    const mayAssert = 'callee' in callback.body && listNodes(callback.body.callee).some((each) => 'callee' in each);
+    const hasEffect = listNodes(callback).some(({ type }) =>
+      /^(Throw|Assignment|Update|ExpressionStatement)/.test(type),
+    );
+    return !hasEffect && (returnsVerdict(callback) || (isLastTest && !mayAssert));
+  };
+  return discarded.some(isVerdict) || nodes.some(isIdleLoop);
 }
 
-/** Whether it has a statement `f(world, …, callback);`. */
-function discardsCallWith(callback: { readonly name: string }, { text, root, nodes }: ParsedFunction): boolean {
+function locateDiscard(callback: { readonly name: string }, { text, root, nodes }: ParsedFunction) {
   const textOf = (node?: AnyNode) => node && text.slice(node.start, node.end);
-  const isMadeElsewhere = callback.name === '' && !text.includes(String(callback));
-  return listDiscarded(nodes).some((call) => {
-    if (call.type !== 'CallExpression' || textOf(call.arguments[0]) !== textOf(root.params[0])) return false;
-    const last = call.arguments.at(-1) ?? call;
-    if (last.type === 'CallExpression') return isMadeElsewhere;
-    return isFunction(last) ? textOf(last) === String(callback) : (nameMember(last) || textOf(last)) === callback.name;
-  });
+  const mentions = (parent: AnyNode) =>
+    listNodes(parent).some((node) => [String(callback), callback.name].includes(nameMember(node) || textOf(node)!));
+  const calls = listDiscarded(nodes).filter((node) => textOf(Object(node).arguments?.[0]) === textOf(root.params[0]));
+  if (calls.some(mentions)) return 'in a statement';
+  return calls.length > 0 && !mentions(root) ? 'elsewhere' : null;
 }
 
 /** The texts that it compares with a field, such as `role` or `outcome.kind`. */
 function listCompared(field: string, { nodes }: ParsedFunction): readonly string[] {
   const patterns = nodes.flatMap((node) => (node.type === 'ObjectPattern' ? node.properties : []));
-  const keys = new Map(
-    patterns.flatMap((each) => ('key' in each ? [[Object(each.value).name, Object(each.key).name]] : [])),
-  );
   const pathOf = (node: AnyNode): string => {
-    if (node.type === 'ChainExpression') return pathOf(node.expression);
-    return 'object' in node
-      ? `${pathOf(node.object)}.${nameMember(node)}`
-      : `.${'name' in node && keys.get(node.name)}`;
+    if ('object' in node) return `${pathOf(node.object)}.${nameMember(node)}`;
+    const pattern = patterns.findLast((each) => 'name' in node && Object(each).value?.name === node.name);
+    return `.${Object(pattern).key?.name}`;
   };
   return nodes.flatMap((node) => {
-    if (node.type !== 'BinaryExpression' || !/^[!=]=/.test(node.operator)) return [];
-    const sides = [node.left, node.right];
-    const texts = sides.flatMap((side) =>
-      side.type === 'Literal' && typeof side.value === 'string' ? side.value : [],
-    );
-    return sides.some((side) => pathOf(side).endsWith(`.${field}`)) ? texts : [];
+    const isComparison = node.type === 'BinaryExpression' && /^[!=]=/.test(node.operator);
+    const sides = isComparison ? [node.left, node.right].flatMap(listValues) : [];
+    if (!sides.some((side) => pathOf(side).endsWith(`.${field}`))) return [];
+    return sides.flatMap((side) => (side.type === 'Literal' && typeof side.value === 'string' ? side.value : []));
   });
 }

@@ -34,7 +34,7 @@ export function localProperty<P extends ProtocolTypes>(
     check(world) {
       const address = findFailing(local, world);
       const found = address === undefined ? null : findViolation(world.process(address), world);
-      return world.noteFinding?.(problemOf, found) ?? found;
+      return world.noteFinding ? world.noteFinding(problemOf, found) : found;
     },
   };
 }

@@ -67,8 +67,11 @@ export interface PropertySyntax {
   readonly check: unknown;
   /** Whether it computes a verdict, and does not return it. */
   dropsVerdict(calls: readonly HelperCall[]): boolean;
-  /** Whether this call can find a problem, and seems to stand in a statement that discards its value. */
-  mayDropFinding(call: HelperCall): boolean;
+  /**
+   * Where its callback stands, if this call can find a problem and the check has a statement `f(world, …);`,
+   * which discards a value: in that statement, or outside the check. Else null.
+   */
+  locateDiscard(call: HelperCall): 'in a statement' | 'elsewhere' | null;
   /** The texts that it compares with a field, such as `role` or `outcome.kind`. */
   listCompared(field: string, calls: readonly HelperCall[]): readonly string[];
 }

@@ -4,11 +4,12 @@
  * lacks a field that only an error sets, so not each missing field is a mistake.
  */
 import { distance } from 'fastest-levenshtein';
-import { indices } from '../../base/collections.ts';
+import { isRecord } from '../../contract/boundary/readers.ts';
+import { allProcesses } from '../../contract/helpers.ts';
 import type { System } from '../../contract/system.ts';
 import { nearest, normalizeName } from '../../scenario/errors/nearest.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
-import { isRecord, type MissingRead, traceReads } from './reads.ts';
+import { type MissingRead, traceReads } from './reads.ts';
 
 export interface MissingField {
   /** Such as `state.cuont`. */
@@ -27,7 +28,7 @@ export function listMissingFields(name: string, simulation: Simulation): readonl
   const { system } = simulation.plan;
   if (!isUsersProperty(name, system)) return [];
   const hasFixedFields = system.optionalFields !== undefined;
-  const { reads } = traceReads(name, simulation);
+  const reads = traceReads(name, simulation);
   const selected = reads.selections.map(({ operation }) => operation);
   return [...reads.missing].flatMap(([path, read]) => {
     const { owner, field, holder } = read;
@@ -55,7 +56,7 @@ export function isUsersProperty(name: string, { properties }: System): boolean {
 
 /** @param selected the operations whose results the property selects. */
 function listHolders({ owner, holder }: MissingRead, selected: readonly string[], { world, history }: Simulation) {
-  if (owner === 'state') return indices(world.size).map((address) => world.process(address).state);
+  if (owner === 'state') return allProcesses(world).map(({ state }) => state);
   if (owner !== 'operation' && owner !== 'outcome') return [holder];
   const records = history.filter(({ operation }) => selected.length === 0 || selected.includes(operation.kind));
   return [holder, ...records.map((record) => record[owner])];

@@ -1,72 +1,56 @@
 /** Calls a property once more, on a world that notes what the property reads. */
-import { indices } from '../../base/collections.ts';
+import { isRecord } from '../../contract/boundary/readers.ts';
 import type { ResultSelection } from '../../contract/names.ts';
 import type { HelperCall } from '../../contract/property.ts';
 import { isCalledByLibrary } from '../../contract/stack-frames.ts';
 import { checkProperty } from '../../contract/violation.ts';
 import type { OperationRecord, ProcessView, World } from '../../contract/world.ts';
-import { createResultWindow, type ResultWindow } from '../../engine/judge/reader.ts';
+import { createResultWindow } from '../../engine/judge/reader.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { rememberFor } from './remember.ts';
 
 /** Limits the cost. So many operations of each kind, with each kind of outcome, show what a check reads. */
 const MAX_ALIKE = 50;
 
-/** How the world of a trace differs from the real one. States and results never do. */
-export interface WorldOverrides {
-  readonly nowUs?: number;
+/** No proxy can see what a check does with a text or with null, so a second call differs in that. States never do. */
+interface Counterfactual {
   /** All operations seem to be of this kind. */
-  readonly operationKind?: string;
-  /** The helper that gets this function seems to find a problem. */
-  readonly finder?: HelperCall['problemOf'];
-}
-
-export interface Trace {
-  readonly reads: Reads;
-  /** Also false if the check has thrown. */
-  readonly holds: boolean;
+  readonly kind?: string;
+  /** The helper that gets this function gives the opposite finding. */
+  readonly inverted?: HelperCall['problemOf'];
 }
 
 /** What the system's property with this name reads in the present state. */
-export function traceReads(name: string, simulation: Simulation): Trace {
+export function traceReads(name: string, simulation: Simulation): Reads {
   return rememberFor(simulation, `reads of ${name}`, () => traceWith({}, name, simulation));
 }
 
-export function traceWith(overrides: WorldOverrides, name: string, simulation: Simulation): Trace {
+export function traceWith(change: Counterfactual, name: string, simulation: Simulation): Reads {
+  const { expect, system } = simulation.plan;
+  const requirements = expect.flatMap(({ subject, requirement }) => (subject.name === name ? requirement : []));
+  const resultsFromUs = createResultWindow(requirements, simulation).fromUs();
   const reads = new Reads();
-  const resultsFromUs = findResultWindow(name, simulation).fromUs();
-  const world = reads.watch('world', { ...watchWorld(simulation, reads, overrides), resultsFromUs });
-  const property = simulation.plan.system.properties[name];
+  const world = reads.watch('world', { ...watchWorld(simulation.world, reads, change), resultsFromUs, system });
   try {
-    return { reads, holds: checkProperty(property, world, reads.watch('judgeState', simulation.judged)) === null };
+    reads.holds = checkProperty(system.properties[name], world, reads.watch('judgeState', simulation.judged)) === null;
   } catch {
     // The run has reported the errors of real checks. This one sees only some operations.
-    return { reads, holds: false };
   }
+  return reads;
 }
 
-export function findResultWindow(name: string, simulation: Simulation): ResultWindow {
-  const { expect } = simulation.plan;
-  const requirements = expect.flatMap(({ subject, requirement }) => (subject.name === name ? requirement : []));
-  return createResultWindow(requirements, simulation);
-}
-
-function watchWorld({ world, plan }: Simulation, reads: Reads, overrides: WorldOverrides): World {
+function watchWorld(world: World, reads: Reads, { kind, inverted }: Counterfactual): World {
   const watchProcess = (process: ProcessView) => {
     const { address, name, role, host, status, incarnation, state, boot, startedAtUs, stoppedAtUs } = process;
     const { isSaving = false, isLeaving = false } = process;
     const view = { address, name, role, host, status, incarnation, state, boot, startedAtUs, stoppedAtUs };
-    return reads.watch('process', { ...view, isSaving, isLeaving });
+    return reads.watch('process', { ...view, isSaving, isLeaving }, process);
   };
-  const { nowUs = world.nowUs, operationKind: kind, finder } = overrides;
-  const copy = (records: readonly OperationRecord[]) =>
-    takeLatest(records).map((each) => ({
-      ...each,
-      operation: { ...each.operation, kind: kind ?? each.operation.kind },
-    }));
-  let ended: readonly OperationRecord[] | undefined;
+  const relabel = (each: OperationRecord) => (kind ? { ...each, operation: { ...each.operation, kind } } : each);
+  const watchRecords = (records: readonly OperationRecord[]) =>
+    reads.watch('records', takeLatest(records).map(relabel));
   return {
-    nowUs,
+    nowUs: world.nowUs,
     seed: world.seed,
     size: world.size,
     config: world.config,
@@ -79,23 +63,21 @@ function watchWorld({ world, plan }: Simulation, reads: Reads, overrides: WorldO
     alive: (address) => world.alive(address),
     reachable: (from, to) => world.reachable(from, to),
     inFlight: () => world.inFlight(),
-    pending: () => reads.watch('records', copy(world.pending())),
-    ended: () => {
-      ended ??= copy(world.ended());
-      return reads.watch('records', [...ended]);
-    },
-    listLive: () => indices(world.size).filter((address) => world.alive(address)),
+    pending: () => watchRecords(world.pending()),
+    ended: () => watchRecords(world.ended()),
+    listLive: () => world.listLive?.() ?? [],
     recall: (property) => world.recall?.(property),
+    followCheck: () => undefined,
+    logicalSpan: () => null,
     noteSelection: (selection) => void reads.selections.push(selection),
     noteRole: (role) => void reads.roles.add(role),
     noteFinding(problemOf, found) {
       // Each call of the check makes its inner functions anew, so only their text identifies them.
       const text = String(problemOf);
       if (!reads.calls.get(text)?.found) reads.calls.set(text, { problemOf, found: found !== null });
-      return finder && text === String(finder) ? { message: '', processes: [] } : null;
+      if (text !== String(inverted)) return found;
+      return found === null ? { message: 'a problem', processes: [] } : null;
     },
-    logicalSpan: () => null,
-    system: plan.system,
   };
 }
 
@@ -116,6 +98,10 @@ export interface MissingRead {
 const ROOTS = /^(?:world\.(config)|process\.(state)|record\.(operation|outcome)|(record)s\[\])$/;
 
 export class Reads {
+  /** Also false if the check has thrown. */
+  holds = false;
+  /** How many fields it has read, with repetitions. */
+  count = 0;
   /** The fields that exist, such as `state.log[].term`; also `unknown name`, and `empty filter` for operations. */
   readonly paths = new Set<string>();
   readonly missing = new Map<string, MissingRead>();
@@ -126,17 +112,17 @@ export class Reads {
   /** An object has one proxy, because a check may compare identities. */
   private readonly proxies = new Map<unknown, unknown>();
 
-  watch<T>(owner: string, value: T): T {
+  watch<T>(owner: string, value: T, identity: unknown = value): T {
+    // The reads in a state that is a number or a Map cannot be traced, so it counts as read.
+    if (owner === 'state' && !isWatched(value)) this.paths.add(owner);
     if (!isWatched(value) || owner === 'world.system') return value;
-    // The proxy of a frozen object could not give further proxies.
-    const create = () =>
-      new Proxy(Object.assign(Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value)), value), { get });
     const get = (holder: object, field: string | symbol, proxy: unknown[]): unknown => {
       const part = Reflect.get(holder, field);
+      this.count++;
       // `JSON.stringify` asks each object for `toJSON`.
       if (typeof field !== 'string' || field === 'toJSON') return part;
       if (owner === 'records' && field === 'filter')
-        return (...args: [() => boolean]) => this.note(part.apply(proxy, args));
+        return (...args: unknown[]) => this.noteFilter(part.apply(proxy, args));
       const isKey = /^([\d-]|null$|undefined$|NaN$)/.test(field) || (/[.[]/.test(owner) && /[^a-z]/i.test(field));
       const path = isKey ? `${owner}[]` : `${owner}.${field}`;
       if (field in holder) this.paths.add(path);
@@ -145,11 +131,13 @@ export class Reads {
         this.missing.set(path, { owner, field, holder });
       return this.watch(path.replace(ROOTS, '$1$2$3$4'), part);
     };
-    if (!this.proxies.has(value)) this.proxies.set(value, create());
-    return this.proxies.get(value) as T;
+    // The proxy of a frozen object could not give further proxies.
+    const copy = () => Object.assign(Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value)), value);
+    if (!this.proxies.has(identity)) this.proxies.set(identity, new Proxy(copy(), { get }));
+    return this.proxies.get(identity) as T;
   }
 
-  private note(selected: readonly unknown[]) {
+  private noteFilter(selected: readonly unknown[]) {
     if (selected.length === 0) this.paths.add('empty filter');
     return selected;
   }
@@ -157,7 +145,3 @@ export class Reads {
 
 /** The methods of a Map, a Set or a typed array refuse a proxy. */
 export const isWatched = (value: unknown) => Array.isArray(value) || (isRecord(value) && !(Symbol.iterator in value));
-
-export function isRecord(value: unknown): value is object {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}

@@ -93,7 +93,7 @@ function askMistakes({ subject: { name }, text }: Expectation, simulation: Simul
   const dropped = findDroppedVerdict(name, simulation);
   const ask = (key: string, missing: MissingEvidence) => ({ key, open: toOpen(`"${text}"`, missing) });
   return [
-    ...[...traceReads(name, simulation).reads.paths].map((path) => ({ key: `${name} reads ${path}`, open: null })),
+    ...[...traceReads(name, simulation).paths].map((path) => ({ key: `${name} reads ${path}`, open: null })),
     ...mistakes.map((field) => ask(`${name} reads ${field.path}`, describeMistakenField(field))),
     ...(dropped === null ? [] : [ask(`${name} drops a verdict`, dropped)]),
   ];

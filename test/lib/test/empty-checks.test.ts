@@ -1,7 +1,7 @@
 import { deepEqual, ok } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { eachLive, eachLive as forAll, liveProcesses, mapOf, resultsOf } from '../../../lib/protocol.ts';
+import { eachLive, eachLive as forAll, liveProcesses, localProperty, mapOf, resultsOf } from '../../../lib/protocol.ts';
 import { chord, gossip, news, supernode, superpeer } from '../../../lib/systems.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { runFuzz } from '../../support/fuzz.ts';
@@ -16,7 +16,10 @@ const checkPeer = (peer) => ok(hasJoined(peer));
 const isAlone = (peer) => (hasJoined(peer) ? null : 'is alone');
 const knows = (count) => (peer) => (peer.state.successors.length >= count ? null : 'knows too few');
 const countRole = (role) => (w) => liveProcesses(w, role).length <= 3;
+const findAlone = (w) => eachLive(w, isAlone);
+const isDense = (w) => eachLive(w, knows(99)) === null;
 const PEER = 'peer';
+const UPLOAD = 'upload';
 
 function assertAll(w, problemOf) {
   const found = eachLive(w, problemOf);
@@ -55,6 +58,11 @@ test.each([
     chord,
     (w) => !w.ended().some(({ operation: a, outcome }) => a.kind === 'lookUp' && outcome),
   ],
+  ['no role "super-peer"', superpeer, (w) => live(w).every(({ role, state }) => !state.ready || role !== 'super-peer')],
+  ['no result "success"', chord, (w) => !w.ended().some(({ outcome }) => outcome.kind === 'success')],
+  ['"upload"', chord, (w) => w.ended().every(({ operation, outcome }) => operation.kind !== UPLOAD || outcome.at)],
+  ['"upload"', chord, (w) => w.ended().every((each) => each.operation.kind !== UPLOAD || each.outcome !== null)],
+  ['no result', chord, (w) => w.nowUs > 3e6 || ofKind(w, 'get').every(({ endUs }) => endUs > 0)],
   ['only the time', chord, (w) => w.nowUs < 60e6 || all(w).every(hasJoined)],
   [
     'no "return"',
@@ -94,6 +102,10 @@ test.each([
   ],
   ['a copy of a state', chord, (w) => all(w).every(({ state }) => structuredClone(state).successors.length > 0)],
   ['a count of operations', chord, (w) => ofKind(w, 'lookup').length < 5],
+  ['a count in a time window', chord, (w) => w.nowUs > 3e6 || ofKind(w, 'lookup').length < 5],
+  ['a due operation', chord, (w) => w.nowUs < 3e6 || w.ended().some(({ operation }) => operation.kind === 'lookup')],
+  ['no aborted operation', chord, (w) => w.ended().filter(({ outcome }) => outcome === null).length === 0],
+  ['localProperty', chord, localProperty('Each peer has joined.', isAlone)],
   ['a count of processes', superpeer, (w) => live(w).filter(({ role }) => role === 'peer').length <= 3],
   ['a live role', superpeer, (w) => live(w).some(({ state }) => state.role.startsWith('super'))],
   ['a partition', chord, (w) => w.reachable(0, 1) || all(w).every(hasJoined)],
@@ -107,7 +119,20 @@ test('a correct liveness property passes, even if it was never false', async () 
 
 /** The rows are texts, because the linter refuses a statement without an effect. */
 function compile(body: string) {
-  const scope = { all, eachLive, forAll, expect, ok, hasJoined, checkPeer, isAlone, knows, assertAll };
+  const scope = {
+    all,
+    eachLive,
+    forAll,
+    expect,
+    ok,
+    hasJoined,
+    checkPeer,
+    isAlone,
+    knows,
+    assertAll,
+    findAlone,
+    isDense,
+  };
   return new Function(...Object.keys(scope), `return (w) => { ${body} }`)(...Object.values(scope));
 }
 
@@ -117,6 +142,11 @@ test.each([
   'eachLive(w, isAlone); return null;',
   "eachLive(w, 'peer', knows(1));",
   'eachLive(w, knows(99)); return eachLive(w, isAlone);',
+  'findAlone(w); return null;',
+  'eachLive(w, () => "is wrong") ?? eachLive(w, isAlone);',
+  '!all(w).some(hasJoined);',
+  'if (w.size > 0) { all(w)?.every(hasJoined); } return null;',
+  'return !all(w).some((p) => { p.state.me.id > 0; });',
   'const ok = hasJoined; all(w).every(ok);',
   'expect(w.size).toBe(3); all(w).every((p) => hasJoined(p));',
   "all(w).forEach((p) => { if (!hasJoined(p)) return 'is alone'; }); return null;",
@@ -130,6 +160,8 @@ test.each([
   'assertAll(w, (p) => (hasJoined(p) ? null : "is alone"));',
   'return eachLive(w, knows(99)) && eachLive(w, isAlone);',
   'if (eachLive(w, (p) => (hasJoined(p) ? "has joined" : null))) return; eachLive(w, checkPeer);',
+  'if (!isDense(w)) return; assertAll(w, isAlone);',
+  'if (findAlone(w)) return; assertAll(w, knows(1));',
   'const found = eachLive(w, knows(99)); if (w.size > 99) return found;',
   'all(w).every((p) => expect(hasJoined(p)).toBe(true));',
   'all(w).forEach((p) => { if (p.address === 0) return false; checkPeer(p); });',
@@ -152,6 +184,16 @@ test.each([
   ['an index', supernode, (w) => eachLive(w, 'supernode', ({ state }) => ok(mapOf(state.registrations).size < 9))],
 ])('a correct invariant with %s passes', async (_, system, mine) => {
   expect(await findDoubt(system, { always: { mine } })).toBe('');
+});
+
+test('a check sees only moments of the real run', async () => {
+  const impossible = [];
+  const mine = (w) => {
+    if (w.ended().length > 0 && w.nowUs < 1e6) impossible.push(w.nowUs);
+    return w.nowUs >= 0;
+  };
+  await findDoubt(chord, { always: { mine } });
+  expect(impossible).toEqual([]);
 });
 
 test('a property that is false for a while may have dropped a verdict too', async () => {
