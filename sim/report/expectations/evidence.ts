@@ -102,13 +102,19 @@ function findMistakenField(name: string, simulation: Simulation): MissingEvidenc
   return field === undefined ? null : describeMistakenField(field);
 }
 
-export function describeMistakenField({ path, meant }: MissingField): MissingEvidence {
-  const correction = meant === null ? 'Correct the name.' : `Did you mean "${meant}"?`;
-  return {
-    cause: 'mistake',
-    reason: `it reads ${path}, which does not exist`,
-    remedy: `${correction} If the field is optional, test it with "in".`,
-  };
+export const ABOUT_THE_WORLD = [
+  'A property gets the world, and then its memory if it has one.',
+  'The world has nowUs, size, config, process(address), named(name), alive(address), inFlight(), pending() and ended().',
+  "With the helpers of 'peerscope/protocol', write (world) => liveProcesses(world).every(({ state }) => …),",
+  'or (world) => resultsOf(world, operation).every(({ outcome }) => …).',
+].join(' ');
+
+export function describeMistakenField({ path, meant, known }: MissingField): MissingEvidence {
+  const reason = path === 'world.valueOf' ? 'it uses the world as a value' : `it reads ${path}, which does not exist`;
+  if (/^world\.[^.]*$/.test(path)) return { cause: 'mistake', reason, remedy: ABOUT_THE_WORLD };
+  const choices = known.length === 0 ? 'Correct the name.' : `There are only: ${known.join(', ')}.`;
+  const correction = meant === null ? choices : `Did you mean "${meant}"?`;
+  return { cause: 'mistake', reason, remedy: `${correction} If the field is optional, test it with "in".` };
 }
 
 function findMissingJudge({ subject, requirement }: Expectation, { system }: Plan): MissingEvidence | null {

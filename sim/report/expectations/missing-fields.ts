@@ -16,18 +16,33 @@ export interface MissingField {
   readonly path: string;
   /** The existing field that was probably meant, such as `count` or `route.hops`; null for none. */
   readonly meant: string | null;
+  /** The fields that its owner has. */
+  readonly known: readonly string[];
   /** False if the field may only be optional. */
   readonly isMistake: boolean;
 }
 
 /** The simulator defines all fields of these. */
-const FIXED_OWNERS = ['world', 'process', 'record'];
+const FIXED_OWNERS = ['world', 'process', 'record', 'seen'];
+
+/** An observation has only some of these. */
+const OBSERVED = {
+  kind: 0,
+  address: 0,
+  before: 0,
+  after: 0,
+  from: 0,
+  record: 0,
+  note: 0,
+  status: 0,
+  wasSaving: 0,
+  confirmedState: 0,
+};
 
 /** None for a property of Peerscope itself. */
 export function listMissingFields(name: string, simulation: Simulation): readonly MissingField[] {
   const { system } = simulation.plan;
   if (!isUsersProperty(name, system)) return [];
-  const hasFixedFields = system.optionalFields !== undefined;
   const reads = traceReads(name, simulation);
   const selected = reads.selections.map(({ operation }) => operation);
   return [...reads.missing].flatMap(([path, read]) => {
@@ -37,16 +52,14 @@ export function listMissingFields(name: string, simulation: Simulation): readonl
     const known = [...new Set(holders.flatMap(Object.keys))];
     const isOptional = system.optionalFields?.some((each) => path.endsWith(each));
     if (known.includes(field) || reads.paths.has(path) || isOptional) return [];
-    if (Array.isArray(holder)) return { path, meant: field === 'size' ? 'length' : null, isMistake: true };
-    const similar = nearest(field, known);
-    const isMisspelt = similar !== null && isTypo(field, similar);
+    if (Array.isArray(holder)) return { path, meant: field === 'size' ? 'length' : null, known, isMistake: true };
+    const [similar, isDeep] = [nearest(field, known), /[.[]/.test(owner)];
+    const nested = isDeep ? null : findNested(field, holders);
     // A deeper object of a user's code may be a table, and the fields of one with a `kind` depend on that.
-    const isFixed = /^(state|operation|outcome)/.test(owner) && hasFixedFields && !system.modification;
-    if (/[.[]/.test(owner))
-      return isMisspelt || (isFixed && !('kind' in holder)) ? { path, meant: similar, isMistake: true } : [];
-    const nested = findNested(field, holders);
-    const isMistake = FIXED_OWNERS.includes(owner) || hasFixedFields || isMisspelt || nested !== null;
-    return { path, meant: nested ?? similar, isMistake };
+    const mayVary = isDeep && (!/^(state|operation|outcome)/.test(owner) || system.modification || 'kind' in holder);
+    const isFixed = FIXED_OWNERS.includes(owner) || (system.optionalFields !== undefined && !mayVary);
+    const isMistake = isFixed || nested !== null || (similar !== null && isTypo(field, similar));
+    return isMistake || !isDeep ? { path, meant: nested ?? similar, known, isMistake } : [];
   });
 }
 
@@ -56,6 +69,7 @@ export function isUsersProperty(name: string, { properties }: System): boolean {
 
 /** @param selected the operations whose results the property selects. */
 function listHolders({ owner, holder }: MissingRead, selected: readonly string[], { world, history }: Simulation) {
+  if (owner === 'seen') return [OBSERVED];
   if (owner === 'state') return allProcesses(world).map(({ state }) => state);
   if (owner !== 'operation' && owner !== 'outcome') return [holder];
   const records = history.filter(({ operation }) => selected.length === 0 || selected.includes(operation.kind));

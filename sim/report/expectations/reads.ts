@@ -30,9 +30,18 @@ export function traceWith(change: Counterfactual, name: string, simulation: Simu
   const requirements = expect.flatMap(({ subject, requirement }) => (subject.name === name ? requirement : []));
   const resultsFromUs = createResultWindow(requirements, simulation).fromUs();
   const reads = new Reads();
-  const world = reads.watch('world', { ...watchWorld(simulation.world, reads, change), resultsFromUs, system });
+  // Without a prototype, a check that takes the world for a number reads the missing field `valueOf`.
+  const parts = { __proto__: null, ...watchWorld(simulation.world, reads, change), resultsFromUs, system };
+  const world = reads.watch('world', parts);
+  const property = system.properties[name];
   try {
-    reads.holds = checkProperty(system.properties[name], world, reads.watch('judgeState', simulation.judged)) === null;
+    reads.holds = checkProperty(property, world, reads.watch('judgeState', simulation.judged)) === null;
+    for (const seen of property.memory ? simulation.observers.memories.samples.values() : [])
+      property.memory?.observe(
+        structuredClone(simulation.world.recall?.(name)),
+        reads.watch('seen', seen),
+        simulation.world,
+      );
   } catch {
     // The run has reported the errors of real checks. This one sees only some operations.
   }
@@ -95,7 +104,7 @@ export interface MissingRead {
 }
 
 /** The paths of these parts begin anew: `state.term`, and not `process.state.term`. */
-const ROOTS = /^(?:world\.(config)|process\.(state)|record\.(operation|outcome)|(record)s\[\])$/;
+const ROOTS = /^(?:world\.(config)|process\.(state)|record\.(operation|outcome)|(record)s\[\]|seen\.(record))$/;
 
 export class Reads {
   /** Also false if the check has thrown. */
@@ -129,7 +138,7 @@ export class Reads {
       // A matcher asks each object for fields such as `nodeType`.
       else if (!isKey && !this.missing.has(path) && !isCalledByLibrary(new Error()))
         this.missing.set(path, { owner, field, holder });
-      return this.watch(path.replace(ROOTS, '$1$2$3$4'), part);
+      return this.watch(path.replace(/^seen\.(before|after)$/, 'state').replace(ROOTS, '$1$2$3$4$5'), part);
     };
     // The proxy of a frozen object could not give further proxies.
     const copy = () => Object.assign(Array.isArray(value) ? [] : Object.create(Object.getPrototypeOf(value)), value);

@@ -2,7 +2,7 @@ import assert from 'node:assert';
 import { describe, expect, test } from 'vitest';
 import { eachLive } from '../../../lib/protocol.ts';
 import { gossip } from '../../../lib/systems.ts';
-import { propertyNames, withChecks } from '../../../lib/test/checks.ts';
+import { normalizeChecks, propertyNames, withChecks } from '../../../lib/test/checks.ts';
 import { simulate } from '../../../lib/test.ts';
 
 const scenario = { nodes: 3, duration: '10s', config: { strategy: 'push-pull', t1: '2s', t2: '1s' } };
@@ -24,8 +24,19 @@ test('any other exception is a mistake in the property', () => {
   expect(() => start((world) => world.nodes.length).violation('knows')).toThrow("reading 'length'");
 });
 
-test('a list may have names and functions', () => {
-  expect(propertyNames(['progress', { mine: () => true }])).toEqual(['progress', 'mine']);
+test.each([
+  ['progress', ['progress']],
+  [() => true, ['unnamed']],
+  [
+    ['progress', { mine: () => true }],
+    ['progress', 'mine'],
+  ],
+  [
+    ['progress', () => true, () => true],
+    ['progress', 'unnamed 2', 'unnamed 3'],
+  ],
+])('a list may have names and functions, and one entry needs no list: %#', (checks, names) => {
+  expect(propertyNames(normalizeChecks(checks, 'unnamed'))).toEqual(names);
 });
 
 test('an invariant that is false from the start has no deadline, and is no race', () => {

@@ -186,6 +186,28 @@ test.each([
   expect(await findDoubt(system, { always: { mine } })).toBe('');
 });
 
+const fold = (measure, check = (_w, most) => most <= 8) => ({
+  init: () => 0,
+  observe: (most, seen) => Math.max(most, measure(seen) ?? 0),
+  check,
+});
+
+test.each([
+  [/seen\.result.*only: kind, .*record/, fold((seen) => seen.result?.hops)],
+  [/outcome\.hops.*"route\.hops"/, fold((seen) => seen.record?.outcome?.hops)],
+  [/state\.sucessors.*"successors"/, fold((seen) => seen.after?.sucessors?.length)],
+  [
+    /uses the world as a value/,
+    fold(
+      () => 0,
+      (most) => !(most > 8),
+    ),
+  ],
+  [/^$/, fold(({ record, before, from }) => record?.outcome?.route.hops ?? before?.successors.length ?? from)],
+])('the reads of a memory count too: %s', async (reason, mine) => {
+  expect(await findDoubt(chord, { always: { mine } })).toMatch(reason);
+});
+
 test('a check sees only moments of the real run', async () => {
   const impossible = [];
   const mine = (w) => {

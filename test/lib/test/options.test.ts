@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { respellOptions } from '../../../lib/test/options.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { runFuzz } from '../../support/fuzz.ts';
 import { createCache } from '../../support/systems/cache.ts';
@@ -27,7 +28,11 @@ test.each([
   { seed: 'three' },
   { runs: Number.NaN },
   { seconds: '1m' },
-  { faults: 'crash' },
+  { faults: 3 },
+  { loss: ['1%', '5%'] },
+  { expect: { kept: 'always' } },
+  { hunt: { nodes: [2, 3] } },
+  { workload: [{ read: '1/s' }, { read: '2/s' }] },
   { faults: [null] },
   { operations: ['read'] },
   { operations: { read: 2 } },
@@ -40,6 +45,15 @@ test.each([
 
 test('an unknown property gets the names of the properties, and none of a metric', async () => {
   const message = await listSeeds({ eventually: ['progres'] });
-  expect(message).toMatch(/unknown property "progres", expected one of: .*correct results\n.*did you mean "progress"/);
+  expect(message).toMatch(/"progres", expected a property, one of: .*correct results\n.*did you mean "progress"/);
   expect(message).not.toContain('messages');
+});
+
+test.each([
+  [{ faults: 'crash' }, { faults: ['crash'] }],
+  [{ loss: ['0%', '5%'] }, { loss: '5%' }],
+  [{ workload: { read: { rate: '2/s' } } }, { operations: { read: { rate: '2/s' } } }],
+  [{ workload: [{ read: '2/s' }], operations: { write: '1/s' } }, { operations: { read: '2/s', write: '1/s' } }],
+])('%j has only one reading', (written, meant) => {
+  expect(respellOptions(written)).toEqual(meant);
 });

@@ -110,8 +110,6 @@ test.each([
 test.each([
   [/wrong results/, { operations: { echo: { rate: '2/s', reply: 'wrong' } } }],
   [/never changed.*restart/, { faults: [{ restart: 'any' }] }],
-  [/ignores.*"expect"/, { expect: [{ 'echos wrong': 0 }] }],
-  [/ignores.*"workload"/, { workload: [{ write: { rate: '1/s' } }] }],
 ])('fuzz passes, and warns: %s', async (text, options) => {
   const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   await fuzzed({ ...copies }, { operations: {}, always: ['converged'], ...options });
