@@ -3,7 +3,7 @@ import type { Address, ProtocolTypes } from './protocol-types.ts';
 import type { Violation } from './violation.ts';
 import type { World } from './world.ts';
 
-/** All texts are clauses, without a capital letter or a full stop. */
+/** @internal All texts are clauses, without a capital letter or a full stop. */
 export interface Headlines<P extends ProtocolTypes = ProtocolTypes, J = unknown> {
   /** For each property. Those of `inOrder` also say what is restored. */
   readonly properties: Readonly<Record<string, PropertyClauses<P, J>>>;
@@ -20,7 +20,7 @@ export interface PropertyClauses<P extends ProtocolTypes, J> {
   describeDamage?(violation: Violation, world: World<P>, judgeState: J): string;
 }
 
-/** One side of a partition, as a headline speaks of it. */
+/** @internal One side of a partition, as a headline speaks of it. */
 export interface NetworkSide {
   /** Such as `side A`. */
   readonly name: string;

@@ -5,7 +5,7 @@
 import type { Address, ProtocolTypes } from './protocol-types.ts';
 import type { LocalCheck, World } from './world.ts';
 
-/** The lowest address for which the check fails. */
+/** @internal The lowest address for which the check fails. */
 export function findFailing<P extends ProtocolTypes>(check: LocalCheck<P>, world: World<P>): Address | undefined {
   const results = world.followCheck?.(check, world);
   if (results !== undefined) return results.findFirst();
@@ -13,7 +13,7 @@ export function findFailing<P extends ProtocolTypes>(check: LocalCheck<P>, world
   return undefined;
 }
 
-/** All addresses for which the check fails, in ascending order. */
+/** @internal All addresses for which the check fails, in ascending order. */
 export function listFailing<P extends ProtocolTypes>(check: LocalCheck<P>, world: World<P>): readonly Address[] {
   const results = world.followCheck?.(check, world);
   if (results !== undefined) return results.list();

@@ -1,12 +1,13 @@
 import { execFileSync } from 'node:child_process';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
+import packageJson from '../../../package.json' with { type: 'json' };
 import { writeReference } from '../../../scripts/package-reference.mjs';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 
 const folder = temporaryFolder();
-const modules = readdirSync('lib').flatMap((file) => /^(\w+)\.ts$/.exec(file)?.[1] ?? []);
+const modules = JSON.stringify(packageJson.exports).match(/\w+(?=\.d\.ts)/g) ?? [];
 const pageOf = (name: string) => readFileSync(join(folder, `api/${name}.md`), 'utf8');
 
 beforeAll(() => {
@@ -16,8 +17,9 @@ beforeAll(() => {
 
 test.each(modules)('the reference of %s has everything that the module exports', async (name) => {
   const described = new Set([...pageOf(name).matchAll(/^## (\w+)/gm)].map(([, heading]) => heading));
-  // `z` has its own documentation.
-  const exported = Object.keys(await import(`../../../lib/${name}.ts`)).filter((each) => each !== 'z');
+  // `z` has its own documentation, and the others are internal.
+  const omitted = ['z', 'findFailing', 'listFailing'];
+  const exported = Object.keys(await import(`../../../lib/${name}.ts`)).filter((each) => !omitted.includes(each));
   expect(exported.filter((each) => !described.has(each))).toEqual([]);
 });
 
