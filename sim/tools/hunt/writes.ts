@@ -4,7 +4,7 @@
  * nothing explains that: in a run without faults and loss, and after the system has settled.
  */
 import { mapValues } from '../../base/collections.ts';
-import { CORRECT_RESULTS, isWrongResult } from '../../contract/correct-results.ts';
+import { CORRECT_RESULTS, isWrongResult, withStrictestVerdict } from '../../contract/correct-results.ts';
 import { allProcesses } from '../../contract/helpers.ts';
 import { isMissingResult } from '../../contract/missing-results.ts';
 import { resolveOperation } from '../../scenario/common-names.ts';
@@ -28,7 +28,8 @@ export function listWriteChecks(
   const { plan, history, world, nowUs, finished } = run;
   const { system } = plan;
   const names = loads.flatMap(Object.keys).map((name) => resolveOperation(system, name).name);
-  const isBad = [...history, ...world.pending()].some(({ operation: { kind }, startUs, judgement }) => {
+  const ended = history.map((record) => withStrictestVerdict(system, record));
+  const isBad = [...ended, ...world.pending()].some(({ operation: { kind }, startUs, judgement }) => {
     if (!names.includes(kind)) return false;
     if (judgement === null) return nowUs - startUs > overdueAfterUs(plan, kind);
     const isWrong = property === CORRECT_RESULTS && isWrongResult(system, judgement.verdict);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { modify } from '../../../../lib/index.ts';
 import { defineMachine, defineOperations, defineSystem } from '../../../../lib/protocol.ts';
 import { gossip } from '../../../../lib/systems.ts';
 import { systemsWith } from '../../../../lib/test/scenario.ts';
@@ -37,13 +38,27 @@ test.each([
   ['each third one hangs', ({ writes }) => (writes % 3 === 2 ? null : 'correct'), 'progress'],
   ['a restart makes all hang', ({ isRestarted }) => (isRestarted ? null : 'correct'), 'progress'],
   ['all hang', () => null, 'correct results'],
-  ['the first one fails', ({ writes }) => (writes === 0 ? 'failed' : 'correct'), 'progress'],
 ])('writes fail the test if %s', (_, decide, property) => {
   expect(listFailed(decide, property)).toEqual([property]);
 });
 
+test.each(['wrong', 'failed'])(
+  'a first write that is %s fails a test that does not expect correct results',
+  (verdict) => {
+    expect(listFailed(({ writes }) => (writes === 0 ? verdict : 'correct'), 'progress')).toEqual(['correct results']);
+  },
+);
+
 test.each(['wrong', 'failed', null])('a write that is %s only just after a start is no failure', (verdict) => {
   expect(listFailed(({ ageUs }) => (ageUs < 3e6 ? verdict : 'correct'), 'correct results')).toEqual([]);
+});
+
+test('a publication that is acknowledged and dropped fails the test, although the ledger believes it', () => {
+  const addFile = (state, input, ctx, original) => original(state, input, ctx) && state;
+  const drops = modify(gossip, { name: 'drops', operations: { peer: { addFile } } });
+  const given = { nodes: 2, writes: { publishFile: '1/s' }, always: ['version monotonic'] };
+  expect(findFirstFailures(drops, given, 1)).toMatchObject([{ message: expect.stringContaining('"lost"') }]);
+  expect(findFirstFailures(gossip, given, 1)).toEqual([]);
 });
 
 test('the scenario of such a failure shows it', () => {
