@@ -2,11 +2,9 @@
  * The file to which all processes of a network append their steps, one line of JSON each. A process
  * logs a step before its messages leave, so the order of the lines respects causality.
  */
-
 import { closeSync, openSync, readSync } from 'node:fs';
 import { join } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
-import { orNull } from '../../loader/process/errors.ts';
 import type { Address } from '../../sim/contract/protocol-types.ts';
 import type { LiveFact } from '../../sim/scenario/live-log.ts';
 
@@ -47,11 +45,19 @@ export class StepLogReader {
     }
     const lines = text.split('\n');
     this.rest = lines.pop() ?? '';
-    // A step with a torn line has had no effects.
-    return lines.flatMap((line) => (line === '' ? [] : (orNull<StepLine>(() => JSON.parse(line)) ?? [])));
+    return lines.flatMap(parseLine);
   }
 
   close(): void {
     closeSync(this.file);
+  }
+}
+
+/** A step with a torn line has had no effects. */
+function parseLine(line: string): readonly StepLine[] {
+  try {
+    return line === '' ? [] : [JSON.parse(line)];
+  } catch {
+    return [];
   }
 }
