@@ -5,7 +5,7 @@ import type { RecordedCopy, RecordedPacket } from '../../engine/recorded-draws.t
 import { arrivalEventOf, type RunStep } from '../../steps/recorder.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { toExplainedStep } from './messages.ts';
-import { DELAY_SEEDS, type ExplainedStep, type Pausable } from './question.ts';
+import { type ExplainedStep, OTHER_SEEDS, type Pausable } from './question.ts';
 
 /** A message that the network duplicated at random, and that arrived twice. */
 export interface Duplicate {
@@ -70,7 +70,7 @@ export function* findLateCause(
 function* isNecessary({ packet, onTimeUs }: LateMessage, runner: CounterfactualRunner): Pausable<boolean> {
   const faster = { packet, delayUs: onTimeUs };
   if ((yield* runner.rerun({ faster }, packet.event)) !== 'holds') return false;
-  for (const seed of DELAY_SEEDS)
+  for (const seed of OTHER_SEEDS)
     if ((yield* runner.rerun({ faster, delays: { fromUs: packet.us, seed } }, packet.event)) === 'fails') return false;
   return true;
 }
@@ -91,7 +91,7 @@ function findLateMessages(runner: CounterfactualRunner, receivers: readonly Addr
       const inOrderUs = nextArrivalUs - packet.us;
       nextArrivalUs = Math.min(nextArrivalUs, packet.us + delayUs);
       const isLate = delayUs > LATE_FACTOR * usualUs || delayUs > inOrderUs;
-      if (!isLate || !runner.precedesFailure(packet.event, packet.us)) return [];
+      if (!isLate || !runner.precedesFailure({ number: packet.event, timeUs: packet.us })) return [];
       return { packet, delayUs, onTimeUs: Math.min(usualUs, inOrderUs), arrival: arrivalOf(packet, packet.sequence) };
     });
   });

@@ -3,30 +3,33 @@
 import { capitalize } from '../../base/format.ts';
 import { UNSERVED } from '../../contract/engine-verdicts.ts';
 import { listSettlingMetrics } from '../../contract/metric-table.ts';
-import { MODIFIED } from '../../contract/modification.ts';
 import { isBuiltInProperty, propertiesOf } from '../../contract/progress.ts';
 import { evaluateExpectations } from '../../report/expectations/assess.ts';
 import type { ExpectationResult } from '../../report/expectations/result.ts';
 import type { Expectation, Plan } from '../../scenario/plan.ts';
-import type { Simulation } from '../../simulation/simulation.ts';
+import { Simulation } from '../../simulation/simulation.ts';
 import type { HasTime } from '../runs/time-limit.ts';
+import { playWithin } from './budget.ts';
 import { ControlRunner } from './control-runner.ts';
-import type { Failed } from './control-sentences.ts';
 import { Controls } from './controls.ts';
-import type { Entry } from './entries.ts';
+import { startUsOf, traitEntry } from './entries.ts';
 import { type Example, findExample, listFailureSensitive, unservedSentences } from './example.ts';
-import { listDeclaredFixes } from './fixes.ts';
-import type { RunQuestion, Sentence, WhyQuestion } from './question.ts';
+import type { Findings } from './findings.ts';
+import { type Fix, listDeclaredFixes, listUndo } from './fixes.ts';
+import type { Pausable, RunQuestion, Sentence, WhyQuestion } from './question.ts';
 import { describeRecovery } from './recovery.ts';
-import { sentence } from './sentences.ts';
+import { sentence, warningSentences } from './sentences.ts';
 import type { Trait } from './setup.ts';
 
 /** Each example costs a pass over all operations, and a scenario may have thousands of faults. */
 const MAX_EXAMPLES = 32;
+/** A run that is played only for its warnings must leave most of the budget to the search. */
+const MAX_EVENTS_FOR_WARNINGS = 200_000;
 
 /** It has all that it needs of the run, which may then move on. */
-export class FailedExpectation implements Failed {
+export class FailedExpectation {
   readonly expectation: Expectation;
+  /** The value of its metric; null if there is none to compare. */
   readonly measured: number | null;
   readonly runner: ControlRunner;
   readonly controls: Controls;
@@ -36,6 +39,7 @@ export class FailedExpectation implements Failed {
   finalViolation: string | undefined;
 
   // Only for a question about the run:
+  /** Completes "Without it, …"; null to quote the expectation that the control has met. */
   outcome: string | null = null;
   /** The expectation's value, and the meaning of its subject. */
   finding: readonly Sentence[] = [];
@@ -50,17 +54,45 @@ export class FailedExpectation implements Failed {
     this.runner = new ControlRunner(run, expectation, results, hasTime);
     this.controls = new Controls(this.runner, this.measured === null ? null : result.margin);
   }
+
+  /** An operation that ended before a cause is no example of it. */
+  get example(): Example | null {
+    const us = Math.max(0, ...this.controls.causes.map(({ entries }) => Math.min(...entries.map(startUsOf))));
+    return this.examples.findLast(({ fromUs }) => fromUs <= us)?.example ?? null;
+  }
+
+  /** Keeps the current example even if another cause is found, since the explanation must name the replayed one. */
+  settleOnExample(): Example | null {
+    if (this.example !== null) this.examples = [{ fromUs: 0, example: this.example }];
+    return this.example;
+  }
 }
 
-/** For a question about one event. A wrong result belongs first to the property that it violated. */
-export function findFailedExpectation(question: WhyQuestion, run: Simulation, hasTime: HasTime) {
+/** What a finished run says about one of its events. */
+export function readEnd(question: WhyQuestion, run: Simulation, hasTime: HasTime) {
+  return { warnings: warningSentences(run), failed: findFailedExpectation(question, run, hasTime) };
+}
+
+/** Like `readEnd`, for a run that was not finished. If no controls can follow, it may give up before the end. */
+export function* playToEnd({ runner, isExplainedByFix }: Findings): Pausable<Partial<ReturnType<typeof readEnd>>> {
+  const { question, wholePlan: plan, hasTime } = runner;
+  const needsEnd = !isExplainedByFix && plan.expect.some((each) => isConcerned(each, question, plan));
+  const run = new Simulation(plan);
+  yield* playWithin(hasTime, run, plan.durationUs, needsEnd ? Infinity : MAX_EVENTS_FOR_WARNINGS);
+  if (run.finished) return readEnd(question, run, hasTime);
+  // A run that stops before the event knows less than the replays, which have warnings too.
+  return run.events > question.event ? { warnings: warningSentences(run) } : {};
+}
+
+/** A wrong result belongs first to the property that it violated. */
+function findFailedExpectation(question: WhyQuestion, run: Simulation, hasTime: HasTime) {
   const { plan } = run;
   const results = evaluateExpectations(run);
   const failing = plan.expect.filter((_, index) => results[index].result === 'failed');
   const isViolatedByIt = (each: Expectation) =>
     question.kind === 'answer' && results[plan.expect.indexOf(each)].firstViolatedUs === question.us;
   const expectation = failing.find(isViolatedByIt) ?? failing.find((each) => isConcerned(each, question, plan));
-  if (expectation === undefined) return null;
+  if (expectation === undefined) return undefined;
   const failed = new FailedExpectation(expectation, results, run, hasTime);
   if (question.kind !== 'property') return failed;
   failed.recovery = describeRecovery(expectation, question.us, run);
@@ -69,7 +101,7 @@ export function findFailedExpectation(question: WhyQuestion, run: Simulation, ha
   return failed;
 }
 
-export function isConcerned({ subject }: Expectation, question: WhyQuestion, { system }: Plan): boolean {
+function isConcerned({ subject }: Expectation, question: WhyQuestion, { system }: Plan): boolean {
   if (question.kind !== 'answer') return question.kind === 'property' && subject.name === question.name;
   if (subject.kind === 'property') return isBuiltInProperty(system, subject.name);
   return listFailureSensitive(system, subject.name).includes(question.record.operation.kind);
@@ -96,17 +128,20 @@ export function readFailedExpectation({ expectation, outcome }: RunQuestion, run
 }
 
 /** The traits whose bugs are known to have the symptoms of this failure. */
-export function listLikelyFixes({ expectation, examples, unserved }: FailedExpectation, plan: Plan): readonly Trait[] {
+export function listLikelyFixes({
+  expectation,
+  examples,
+  unserved,
+  runner: { plan },
+}: FailedExpectation): readonly Trait[] {
   const verdicts = examples.flatMap(({ example }) => example?.record.judgement?.verdict ?? []);
   const symptoms = [...(unserved.length > 0 ? [UNSERVED] : []), expectation.subject.name, ...verdicts];
-  const undo: readonly Trait[] = plan.code === 'modified' ? [[MODIFIED, false]] : [];
-  return [...new Map([...undo, ...symptoms.flatMap((symptom) => listDeclaredFixes(plan, symptom))])];
+  return [...new Map([...listUndo(plan), ...symptoms.flatMap((symptom) => listDeclaredFixes(plan, symptom))])];
 }
 
-/** An operation that ended before a cause is no example of it. */
-export function chooseExample({ examples, controls }: FailedExpectation): Example | null {
-  const us = Math.max(0, ...controls.causes.map(({ entries }) => Math.min(...entries.map(startUsOf))));
-  return examples.findLast(({ fromUs }) => fromUs <= us)?.example ?? null;
+/** Whether the property fails even with the fix: what prevents one violation may not prevent the next. */
+export function* failsDespite(fix: Fix, { expectation, runner }: FailedExpectation): Pausable<boolean> {
+  if (expectation.subject.kind !== 'property') return false;
+  const outcome = yield* runner.run(fix.traits.map(traitEntry));
+  return outcome?.result.result === 'failed';
 }
-
-export const startUsOf = ({ element }: Entry) => (element !== undefined && 'atUs' in element ? element.atUs : 0);

@@ -5,7 +5,6 @@ import type { ExplainedStep } from './question.ts';
 
 export interface Firing {
   readonly step: RunStep;
-  readonly label: string;
   /** For a fault that delays or duplicates a message: its late arrival. */
   readonly arrival: RunStep | undefined;
 }
@@ -17,7 +16,7 @@ export function findFirings({ step: arming, fact }: ExplainedStep, steps: readon
     step.facts
       .filter(isFiring)
       .filter(({ armedInEvent }) => armedInEvent === arming.event.number)
-      .map(({ label, detail }) => ({ step, label, arrival: findLateArrival(step, detail?.messageKind, steps) })),
+      .map(({ detail }) => ({ step, arrival: findLateArrival(step, detail?.messageKind, steps) })),
   );
 }
 

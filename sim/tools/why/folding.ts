@@ -6,6 +6,7 @@
 import { sumOf } from '../../base/collections.ts';
 import { counted } from '../../base/format.ts';
 import { formatDuration } from '../../base/time.ts';
+import { MAX_TRACE_STEPS } from './sizes.ts';
 
 export interface TraceLine {
   readonly us: number;
@@ -22,8 +23,6 @@ export interface UnfoldedLine extends TraceLine {
   readonly hasFault: boolean;
 }
 
-/** A trace with more steps is mostly a periodic exchange, so it shows equal steps only twice. */
-const MAX_UNFOLDED = 30;
 /** So many similar steps keep their lines, since their summary would be no shorter. */
 const MAX_SIMILAR = 2;
 
@@ -63,9 +62,9 @@ function joinDetail(similar: readonly UnfoldedLine[], index: number): readonly s
   return similar.map(({ us }, at) => `at ${formatDuration(us)}, ${texts[at]}`);
 }
 
-/** Of lines with the same text and details, keeps the first and the last. The first counts the others. */
+/** A long trace is mostly a periodic exchange. Of equal lines, it keeps the last, and the first, which counts the others. */
 function omitRepetitions(lines: readonly UnfoldedLine[]): readonly UnfoldedLine[] {
-  if (lines.length <= MAX_UNFOLDED) return lines;
+  if (lines.length <= MAX_TRACE_STEPS) return lines;
   const keyOf = (line: UnfoldedLine) => (standsAlone(line) ? line : [line.text, ...line.details].join('\n'));
   const equal = Map.groupBy(lines, keyOf);
   return lines.flatMap((line) => {

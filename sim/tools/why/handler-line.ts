@@ -23,7 +23,7 @@ export function locateHandler(
   step: RunStep,
   runner: CounterfactualRunner,
 ): readonly string[] {
-  const world = runner.worldBefore(step);
+  const { world } = runner.goToStep(step);
   if (self >= world.size) return [];
   const { state, boot, durable } = world.process(self) as ProcessRecord;
   const [ofState, ofInput]: Error[][] = [[], []];
@@ -37,7 +37,7 @@ export function locateHandler(
     if (fact?.what === 'input') {
       stepOf(machine, watch(state, ofState), watch(fact.input, ofInput), around);
       // A skewed clock or a full disk may have led the run into another branch.
-      const { after = state } = runner.history.of(self).find((each) => each.step === step) ?? {};
+      const { after = state } = runner.history.at(step, self) ?? {};
       if (findDifferences(stepOf(machine, state, fact.input, around).state, after, 1).length > 0) return [];
     } else if (!world.alive(self)) startOf(machine, watch(boot, ofInput), watch(durable, ofState), around);
   } catch {

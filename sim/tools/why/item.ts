@@ -22,9 +22,8 @@ function leavesOf(value: unknown): readonly string[] {
 export function followItem(item: Item, runner: CounterfactualRunner): readonly (readonly RunStep[])[] {
   if (item.size === 0) return [];
   return indices(runner.context.world.size).map((address) =>
-    runner.history
-      .of(address)
-      .filter(({ step: { event } }) => runner.precedesFailure(event.number, event.timeUs))
+    runner
+      .transitionsOf(address)
       .filter(({ before, after }) => changesItem(before, after, item))
       .map(({ step }) => step),
   );

@@ -12,9 +12,7 @@ import type { RunStep } from '../../steps/recorder.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { ExplainedStep } from './question.ts';
 import { MAX_ALIKE, MAX_PARTS } from './sizes.ts';
-
-/** The earlier states that are tried for each step of the chain. Each costs two calls of the handler. */
-const MAX_STATES = 1000;
+import { MAX_EXAMINED } from './state-history.ts';
 
 /** A save or a timer may differ with any part of the state. */
 const OUTPUTS: ReadonlySet<Effect['kind']> = new Set(['send', 'multicast', 'request', 'reply', 'complete']);
@@ -41,7 +39,7 @@ function findOriginsOfStep({ step, fact }: ExplainedStep, { plan, history, conte
   return history
     .of(fact.process)
     .filter((each) => each.step.event.number < step.event.number)
-    .slice(-MAX_STATES)
+    .slice(-MAX_EXAMINED)
     .filter(({ before, after }) => outputsIn(before) !== outputsIn(after))
     .slice(-MAX_ALIKE)
     .map((each) => each.step);

@@ -6,5 +6,7 @@ export const MAX_CLAUSES = 2;
 export const MAX_ALIKE = 3;
 /** The parts of one thing: the fields of a state, the processes of a violation, the steps of a loop or a chain. */
 export const MAX_PARTS = 4;
+/** The steps that a reader can follow. Of a longer trace or path, the repetitive parts are left out. */
+export const MAX_TRACE_STEPS = 30;
 /** The characters of one detail, which is indented below its step and should fit into 80 columns. */
 export const MAX_DETAIL_CHARACTERS = 60;

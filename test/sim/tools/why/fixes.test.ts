@@ -6,7 +6,7 @@ import { findFix } from '../../../../sim/tools/why/fixes.ts';
 import { runToCompletion } from '../../../../sim/tools/why/question.ts';
 import { failureIn, planWith, runnerFor } from './relays.ts';
 
-const fixIn = (plan: Plan, question = failureIn(plan)) => runToCompletion(findFix(runnerFor(plan, question), plan));
+const fixIn = (plan: Plan, question = failureIn(plan)) => runToCompletion(findFix(runnerFor(plan, question)));
 const CRASH = 'faults: { at: 1s, crash: 0 }';
 const EITHER = `${CRASH}, expect: { careful or quick: always }`;
 
