@@ -3,13 +3,19 @@
  * that begins later would count only the rest, so the system's summary or gauges then have no values.
  */
 import type { Simulation } from '../../simulation/simulation.ts';
+import { rememberFor } from '../expectations/remember.ts';
 
 export const READS_DISCARDED =
   'a formula read world.ended() only after the run had discarded some operations: read it in each call, or use countEnded';
 
 export function readsDiscardedRecords(simulation: Simulation, kind: 'summary' | 'gauge'): boolean {
-  const { ended, plan, contractViolation } = simulation;
-  if (ended.forgotten === 0 || contractViolation !== null || plan.code !== 'own') return false;
+  if (simulation.ended.forgotten === 0 || simulation.contractViolation !== null) return false;
+  // Each window of a series asks again, and a summary may take long.
+  return rememberFor(simulation, `${kind} reads records`, () => readsRecords(simulation, kind));
+}
+
+function readsRecords(simulation: Simulation, kind: 'summary' | 'gauge'): boolean {
+  const { plan } = simulation;
   let isRead = false;
   const readEnded = () => {
     isRead = true;

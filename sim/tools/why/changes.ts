@@ -1,10 +1,12 @@
 /** What a step changed in a state, field by field: `log [a, b] → [a]`. */
 
+import { countEach } from '../../base/collections.ts';
 import { formatFlow, formatFlowWithin } from '../../base/flow-style.ts';
 import { counted } from '../../base/format.ts';
+import { isRawMap } from '../../scenario/syntax/raw.ts';
 import { type TextContext, tracedState } from '../../steps/text.ts';
 import { findDifferences } from '../compare/differences.ts';
-import { MAX_PARTS } from './sizes.ts';
+import { MAX_PARTS, MAX_RECORD_CHARACTERS } from './sizes.ts';
 
 export interface FieldChange {
   readonly field: string;
@@ -19,13 +21,11 @@ type Fields = Readonly<Record<string, unknown>>;
 const MAX_PAIR = 48;
 /** The characters of one value. Of a longer one, the reader needs only enough to recognize it. */
 const MAX_VALUE = 56;
-/** A disk gets more, since what it lacks often explains a failure after a restart. */
-const MAX_DISK = 120;
 
 /** The part of a state that the system wants to show. */
 export function tracedFields(state: unknown, context: TextContext): Fields {
   const shown = tracedState(state, context);
-  return isObject(shown) ? shown : { state: shown };
+  return isRawMap(shown) ? shown : { state: shown };
 }
 
 export function findFieldChanges(before: Fields, after: Fields): readonly FieldChange[] {
@@ -41,10 +41,10 @@ export function formatChange({ field, before, after }: FieldChange): string {
   if (Array.isArray(before) && Array.isArray(after)) {
     if (isShort) return whole;
     // In a list of records, the same entries have probably changed.
-    const isUpdate = before.length === after.length && [...before, ...after].every(isObject);
+    const isUpdate = before.length === after.length && [...before, ...after].every(isRawMap);
     return isUpdate ? formatNested(field, { ...before }, { ...after }) : `${field} ${formatListChange(before, after)}`;
   }
-  return !isShort && isObject(before) && isObject(after) ? formatNested(field, before, after) : whole;
+  return !isShort && isRawMap(before) && isRawMap(after) ? formatNested(field, before, after) : whole;
 }
 
 function formatNested(parent: string, before: object, after: object): string {
@@ -70,7 +70,7 @@ function formatListChange(before: readonly unknown[], after: readonly unknown[])
   );
 }
 
-const isLongRecord = (value: unknown): value is Fields => isObject(value) && formatFlow(value).length > MAX_VALUE;
+const isLongRecord = (value: unknown): value is Fields => isRawMap(value) && formatFlow(value).length > MAX_VALUE;
 
 /** The text of a list ends within its first long record, so only that one is compared with all others. */
 function showDifference(entries: readonly unknown[], others: readonly unknown[]): readonly unknown[] {
@@ -81,7 +81,7 @@ function showDifference(entries: readonly unknown[], others: readonly unknown[])
 /** A long record is cut off. So it begins with the fields in which it differs from the most similar of the others. */
 function withChangesFirst(value: unknown, others: readonly unknown[]): unknown {
   if (!isLongRecord(value)) return value;
-  const differences = others.filter(isObject).map((other) => findFieldChanges(other, value));
+  const differences = others.filter(isRawMap).map((other) => findFieldChanges(other, value));
   const [changes = []] = differences.sort((one, other) => one.length - other.length);
   const changed = changes
     .filter(({ field }) => field in value)
@@ -92,8 +92,7 @@ function withChangesFirst(value: unknown, others: readonly unknown[]): unknown {
 
 /** Compares by content, and counts equal entries. */
 function subtract(all: readonly unknown[], some: readonly unknown[]): readonly unknown[] {
-  const counts = new Map<string, number>();
-  for (const text of some.map(formatFlow)) counts.set(text, (counts.get(text) ?? 0) + 1);
+  const counts = countEach(some.map(formatFlow));
   return all.filter((entry) => {
     const text = formatFlow(entry);
     const count = counts.get(text) ?? 0;
@@ -104,13 +103,9 @@ function subtract(all: readonly unknown[], some: readonly unknown[]): readonly u
 
 /** What a restarted process found on its disk. */
 export function formatDisk(saved: unknown): string {
-  return saved === null ? 'its disk was empty' : `its disk held ${formatFlowWithin(saved, MAX_DISK)}`;
+  return saved === null ? 'its disk was empty' : `its disk held ${formatFlowWithin(saved, MAX_RECORD_CHARACTERS)}`;
 }
 
 export function formatValue(value: unknown): string {
   return value === undefined ? '(none)' : formatFlowWithin(value, MAX_VALUE);
-}
-
-function isObject(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -4,16 +4,17 @@ import { indices, maxOf } from '../../base/collections.ts';
 import { formatFlow, formatFlowWithin } from '../../base/flow-style.ts';
 import { formatDuration } from '../../base/time.ts';
 import type { Address } from '../../contract/protocol-types.ts';
-import type { Fact, RunStep } from '../../steps/recorder.ts';
+import type { RunStep } from '../../steps/recorder.ts';
 import { nameOf } from '../../steps/text.ts';
 import { byTime } from './causes.ts';
 import { findFieldChanges, formatChange, tracedFields } from './changes.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import { mentions } from './item.ts';
+import { packetOf } from './messages.ts';
 import { kindOf, type Pattern } from './patterns.ts';
 import { type ExplainedStep, processesOf, type Sentence } from './question.ts';
 import { sentence } from './sentences.ts';
-import { MAX_DETAIL_CHARACTERS, MAX_PARTS } from './sizes.ts';
+import { MAX_DETAIL_CHARACTERS, MAX_PARTS, MAX_RECORD_CHARACTERS } from './sizes.ts';
 import type { Subject } from './step-details.ts';
 
 /** The time before a deadline in which no state changes, or no field that the property reads. */
@@ -23,8 +24,6 @@ export interface Standstill {
   readonly loop: ReadonlyMap<ExplainedStep, number>;
 }
 
-/** A state takes at most two lines, since several are shown. */
-const MAX_STATE_CHARACTERS = 140;
 /** Any system stands still for a moment. So a shorter part of the time before the deadline gets no sentence. */
 const MIN_STUCK_SHARE = 0.1;
 
@@ -74,7 +73,7 @@ function formatState(fields: readonly [string, unknown][], { readFields, item }:
   };
   const entries = fields.map(([field, value]) => [field, narrow(value)] as const);
   entries.sort(([one], [other]) => Number(readFields.has(other)) - Number(readFields.has(one)));
-  return formatFlowWithin(Object.fromEntries(entries), MAX_STATE_CHARACTERS);
+  return formatFlowWithin(Object.fromEntries(entries), MAX_RECORD_CHARACTERS);
 }
 
 /** Null if fields still change shortly before the deadline. Only a small run has kept all its changes. */
@@ -115,17 +114,15 @@ const findLastUs = (patterns: readonly Pattern[]) =>
 function findLoop(patterns: readonly Pattern[], fromUs: number, processes: readonly Address[]): Standstill['loop'] {
   const messages = patterns
     .flatMap(({ steps }) => steps)
-    .filter(({ fact }) => messageOf(fact) !== null && processesOf(fact).some((each) => processes.includes(each)))
+    .filter(({ fact }) => packetOf(fact) !== null && processesOf(fact).some((each) => processes.includes(each)))
     .sort(byTime);
-  const kinds = Map.groupBy(messages, ({ fact }) => `${fact.what} ${processesOf(fact)} ${kindOf(messageOf(fact))}`);
+  const kinds = Map.groupBy(
+    messages,
+    ({ fact }) => `${fact.what} ${processesOf(fact)} ${kindOf(packetOf(fact)?.message)}`,
+  );
   const repeated = [...kinds.values()]
     .reverse()
     .map((steps) => steps.filter(({ step }) => step.event.timeUs > fromUs))
     .filter(({ length }) => length > 1);
   return new Map(repeated.slice(0, MAX_PARTS).map((steps) => [steps[0], steps.length]));
-}
-
-function messageOf(fact: Fact): unknown {
-  if (fact.what === 'drop') return fact.drop.message;
-  return fact.what === 'input' && 'from' in fact.input ? fact.input.message : null;
 }

@@ -15,9 +15,9 @@ import { Controls } from './controls.ts';
 import { startUsOf, traitEntry } from './entries.ts';
 import { type Example, findExample, listFailureSensitive, unservedSentences } from './example.ts';
 import type { Findings } from './findings.ts';
-import { type Fix, listDeclaredFixes, listUndo } from './fixes.ts';
+import { listDeclaredFixes, listUndo } from './fixes.ts';
 import type { Pausable, RunQuestion, Sentence, WhyQuestion } from './question.ts';
-import { describeRecovery } from './recovery.ts';
+import { describeRecovery, tryLongerRun } from './recovery.ts';
 import { sentence, warningSentences } from './sentences.ts';
 import type { Trait } from './setup.ts';
 
@@ -62,24 +62,32 @@ export class FailedExpectation {
   }
 
   /** Keeps the current example even if another cause is found, since the explanation must name the replayed one. */
-  settleOnExample(): Example | null {
+  chooseExample(): Example | null {
     if (this.example !== null) this.examples = [{ fromUs: 0, example: this.example }];
     return this.example;
+  }
+
+  /** Finds when the property becomes true in a longer run, unless the run itself has shown that. */
+  *tryMoreTime(): Pausable<void> {
+    this.recovery ??= yield* tryLongerRun(this.runner);
   }
 }
 
 /** What a finished run says about one of its events. */
-export function readEnd(question: WhyQuestion, run: Simulation, hasTime: HasTime) {
-  return { warnings: warningSentences(run), failed: findFailedExpectation(question, run, hasTime) };
+export function readVerdict(question: WhyQuestion, run: Simulation, hasTime: HasTime) {
+  return { warnings: warningSentences(run), unmet: findFailedExpectation(question, run, hasTime) };
 }
 
-/** Like `readEnd`, for a run that was not finished. If no controls can follow, it may give up before the end. */
-export function* playToEnd({ runner, isExplainedByFix }: Findings): Pausable<Partial<ReturnType<typeof readEnd>>> {
-  const { question, wholePlan: plan, hasTime } = runner;
+/** Like `readVerdict`, for a run that was not finished. If no controls can follow, it may give up before the end. */
+export function* playToVerdict(
+  plan: Plan,
+  { runner, isExplainedByFix }: Findings,
+): Pausable<Partial<ReturnType<typeof readVerdict>>> {
+  const { question, hasTime } = runner;
   const needsEnd = !isExplainedByFix && plan.expect.some((each) => isConcerned(each, question, plan));
   const run = new Simulation(plan);
   yield* playWithin(hasTime, run, plan.durationUs, needsEnd ? Infinity : MAX_EVENTS_FOR_WARNINGS);
-  if (run.finished) return readEnd(question, run, hasTime);
+  if (run.finished) return readVerdict(question, run, hasTime);
   // A run that stops before the event knows less than the replays, which have warnings too.
   return run.events > question.event ? { warnings: warningSentences(run) } : {};
 }
@@ -139,9 +147,13 @@ export function listLikelyFixes({
   return [...new Map([...listUndo(plan), ...symptoms.flatMap((symptom) => listDeclaredFixes(plan, symptom))])];
 }
 
-/** Whether the property fails even with the fix: what prevents one violation may not prevent the next. */
-export function* failsDespite(fix: Fix, { expectation, runner }: FailedExpectation): Pausable<boolean> {
-  if (expectation.subject.kind !== 'property') return false;
-  const outcome = yield* runner.run(fix.traits.map(traitEntry));
-  return outcome?.result.result === 'failed';
+/** What prevents one violation may not prevent the next. The findings then get to know that their fix is partial. */
+export function* checkFix(findings: Findings, unmet: FailedExpectation): Pausable<'none' | 'partial' | 'complete'> {
+  const { safeFix: fix } = findings;
+  if (fix === null) return 'none';
+  const { subject, text } = unmet.expectation;
+  const outcome = subject.kind === 'property' ? yield* unmet.runner.run(fix.traits.map(traitEntry)) : null;
+  if (outcome?.result.result !== 'failed') return 'complete';
+  findings.fix = { ...fix, stillFails: text };
+  return 'partial';
 }

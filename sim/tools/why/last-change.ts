@@ -4,63 +4,11 @@
  */
 
 import type { Address } from '../../contract/protocol-types.ts';
-import type { Simulation } from '../../simulation/simulation.ts';
 import { pause, SLICE } from './budget.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
 import type { Pausable } from './question.ts';
-import { checkAgain } from './read-fields.ts';
+import { isContainer, type Reads } from './read-fields.ts';
 import type { Transition } from './state-history.ts';
-
-/** What a check has read of one value. */
-export interface Reads {
-  readonly fields: Map<string, Reads>;
-  /** Whether it has listed the keys. */
-  hasKeys: boolean;
-}
-
-type Container = Record<string, unknown>;
-
-const createReads = (): Reads => ({ fields: new Map(), hasKeys: false });
-
-const isContainer = (value: unknown): value is Container =>
-  Array.isArray(value) ||
-  (typeof value === 'object' && value !== null && Object.getPrototypeOf(value) === Object.prototype);
-
-/** Checks the property once more. @returns what it has read of each of these processes. */
-export function findReads(name: string, processes: readonly Address[], run: Simulation): ReadonlyMap<Address, Reads> {
-  const reads = new Map(processes.map((address) => [address, createReads()]));
-  checkAgain(name, run, (process) => {
-    const own = reads.get(process.address);
-    // A state that is a number or a text has no parts.
-    if (own === undefined || !isContainer(process.state)) return process;
-    return Object.create(process, { state: { value: record(process.state, own) } });
-  });
-  return new Map([...reads].filter(([, { fields, hasKeys }]) => fields.size > 0 || hasKeys));
-}
-
-function record(value: unknown, reads: Reads): unknown {
-  if (!isContainer(value)) return value;
-  const read = (field: string) => {
-    const inner = reads.fields.get(field) ?? createReads();
-    reads.fields.set(field, inner);
-    return record(value[field], inner);
-  };
-  // A proxy of a frozen object cannot return other values, so this one has a copy.
-  return new Proxy<object>(Array.isArray(value) ? [...value] : { ...value }, {
-    get: (copy, field) =>
-      typeof field === 'symbol' || (field in copy && !Object.hasOwn(copy, field))
-        ? Reflect.get(copy, field)
-        : read(field),
-    has(copy, field) {
-      if (typeof field === 'string') read(field);
-      return field in copy;
-    },
-    ownKeys(copy) {
-      reads.hasKeys = true;
-      return Reflect.ownKeys(copy);
-    },
-  });
-}
 
 function differs(before: unknown, after: unknown, reads: Reads): boolean {
   if (Object.is(before, after)) return false;

@@ -6,8 +6,13 @@ import { progressSentence } from './control-sentences.ts';
 import { type Explanation, type Sentence, splitSentences, type WhySubject } from './question.ts';
 import { type Results, toExplanation } from './results.ts';
 
-/** Yields its results when they get another part, and undefined at each pause. Returns those that count. */
-export type Search = Generator<Results | undefined, Results>;
+/** Yields the parts that it adds to the results, and undefined at each pause. */
+export type Step<Value> = Generator<Results | undefined, Value>;
+/** What it returns is added last. */
+// biome-ignore lint/suspicious/noConfusingVoidType: a search that runs to its end returns nothing
+export type Search = Step<Results | void>;
+/** Ends a search without controls. Its explanation then leaves out their expectation. */
+export const REPLAYS_ONLY: Results = { unmet: undefined };
 
 /** Between two explanations it yields undefined every few milliseconds, so that the caller can do other work. */
 export type Explanations = Generator<Explanation | undefined, Explanation>;
@@ -18,8 +23,8 @@ export function* toExplanations(search: Search, subject: WhySubject, budget: Bud
   try {
     for (;;) {
       const { value, done } = search.next();
-      if (done) return toExplanation(value, subject, true);
-      results = value ?? results;
+      results = { ...results, ...(value ?? {}) };
+      if (done) return toExplanation(results, subject, true);
       const previous = shown;
       shown = summarize(results, subject);
       if (shown !== previous) budget.start();
@@ -34,22 +39,22 @@ export function* toExplanations(search: Search, subject: WhySubject, budget: Bud
 
 /** A text that changes with each finding, and costs much less than an explanation. */
 function summarize(results: Results, subject: WhySubject): string {
-  const { findings, failed } = results;
-  const ofControls = describeProgress(results, subject).map(({ text }) => [text, failed?.controls.causes.length]);
+  const { findings, unmet } = results;
+  const ofControls = describeProgress(results, subject).map(({ text }) => [text, unmet?.controls.causes.length]);
   return [findings?.count ?? 0, findings?.hasAllCauses ?? false, awaitsCause(results), ofControls].join();
 }
 
 /** How far the controls have come; empty while it is the turn of the replays, or if none will follow. */
-function describeProgress({ findings, failed }: Results, { question }: WhySubject): readonly Sentence[] {
+function describeProgress({ findings, unmet }: Results, { question }: WhySubject): readonly Sentence[] {
   const isTheirTurn = findings ? findings.isComplete && !findings.isExplainedByFix : question.kind === 'run';
-  return failed && isTheirTurn ? [progressSentence(failed.controls)] : [];
+  return unmet && isTheirTurn ? [progressSentence(unmet.controls)] : [];
 }
 
 /** Whether the beginning of the explanation is still unknown. */
-function awaitsCause({ findings, failed }: Results): boolean {
+function awaitsCause({ findings, unmet }: Results): boolean {
   if (findings?.isFailure === false) return false;
   if (!findings?.isComplete) return true;
-  const hasControlCause = failed?.controls.hasSearched && failed.controls.causes.length > 0;
+  const hasControlCause = unmet?.controls.hasSearched && unmet.controls.causes.length > 0;
   return findings.leadingCause === null && !hasControlCause;
 }
 

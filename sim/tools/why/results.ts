@@ -22,7 +22,7 @@ export interface Results {
   /** What the replays have found. */
   readonly findings?: Findings | undefined;
   /** The failed expectation, with what its controls have found. */
-  readonly failed?: FailedExpectation | undefined;
+  readonly unmet?: FailedExpectation | undefined;
   /** The limit that has ended the search, if one has. */
   readonly stoppedBy?: string;
 }
@@ -30,12 +30,12 @@ export interface Results {
 const NO_CONTROLS = { hasRecovery: false, causes: [], bug: [], lead: [], remarks: [] };
 
 export function toExplanation(results: Results, subject: WhySubject, isFinal: boolean): Explanation {
-  const { findings, failed } = results;
+  const { findings, unmet } = results;
   const { question } = subject;
-  const { hasRecovery, ...controls } = failed ? describeControls(failed, results, subject, isFinal) : NO_CONTROLS;
+  const { hasRecovery, ...controls } = unmet ? describeControls(unmet, results, subject, isFinal) : NO_CONTROLS;
   const remarks = [...describeStop(results), ...controls.remarks];
   // Warnings that explain no failed expectation stand with the conditions.
-  const warnings = failed ? [] : results.warnings;
+  const warnings = unmet ? [] : results.warnings;
   const additions = { ...controls, remarks, warnings, awaitsControls: !isFinal };
   const found = findings?.opening.length
     ? findings.toExplanation(isFinal || findings.isComplete, additions)
@@ -43,33 +43,33 @@ export function toExplanation(results: Results, subject: WhySubject, isFinal: bo
   return { ...found, question: question.kind === 'run' ? question.text : found.question, isFinal, hasRecovery };
 }
 
-function describeStop({ stoppedBy, findings, failed }: Results): readonly Sentence[] {
+function describeStop({ stoppedBy, findings, unmet }: Results): readonly Sentence[] {
   if (stoppedBy === undefined) return [];
   const incomplete = incompleteSentence(stoppedBy);
   const isBeforeDeadline = findings?.isProvisional && findings.opening.length > 0;
-  if (!isBeforeDeadline || failed?.finalViolation === undefined) return [incomplete];
+  if (!isBeforeDeadline || unmet?.finalViolation === undefined) return [incomplete];
   // The explanation is about another moment, and perhaps another process, than the failure.
   const shown = "It did not get to the property's deadline, and shows only how the property became false";
-  return [incomplete, sentence(`${shown}. At the end of the run: ${failed.finalViolation}`)];
+  return [incomplete, sentence(`${shown}. At the end of the run: ${unmet.finalViolation}`)];
 }
 
-function describeControls(failed: FailedExpectation, results: Results, subject: WhySubject, isFinal: boolean) {
-  const { controls, finding, unserved, example } = failed;
+function describeControls(unmet: FailedExpectation, results: Results, subject: WhySubject, isFinal: boolean) {
+  const { controls, finding, unserved, example } = unmet;
   const { findings, warnings = [], stoppedBy } = results;
   const { question, run } = subject;
   const isAboutRun = question.kind === 'run';
   const isTrusted = !findings?.isInvalid;
   const named = chooseNamedCause(controls, results, subject);
   const differences = isTrusted ? [...new Set([...named, ...controls.causes, ...controls.confirmed])] : [];
-  const causes = differences.map((each) => causeSentence(each, named.includes(each), failed, findings, run));
-  const suspects = stoppedBy ? controls.suspects.map((each) => suspectSentence(each, failed)) : [];
-  const bug = isTrusted && controls.fix !== null ? fixSentences(controls.fix, failed, run.plan) : [];
+  const causes = differences.map((each) => causeSentence(each, named.includes(each), unmet, findings, run));
+  const suspects = stoppedBy ? controls.suspects.map((each) => suspectSentence(each, unmet)) : [];
+  const bug = isTrusted && controls.fix !== null ? fixSentences(controls.fix, unmet, run.plan) : [];
   const hasFoundNothing = controls.hasSearched && bug.length === 0 && causes.length === 0;
   const none = isFinal && isTrusted && hasFoundNothing ? [noDifferenceSentence(controls)] : [];
   const obstacle = isAboutRun ? explainRecordedOnly(run.plan) : null;
   // Without a cause, a violated invariant is explained first.
-  const isEarly = isAboutRun || causes.length > 0 || failed.expectation.requirement.kind !== 'always';
-  const recovery = isEarly && failed.recovery !== null ? [failed.recovery] : [];
+  const isEarly = isAboutRun || causes.length > 0 || unmet.expectation.requirement.kind !== 'always';
+  const recovery = isEarly && unmet.recovery !== null ? [unmet.recovery] : [];
   const endsWithNone = !isAboutRun && !findings?.causes.size && controls.failsBySeed.length > 0;
   const wasInterrupted = stoppedBy !== undefined && !controls.hasSearched;
   return {
@@ -83,7 +83,7 @@ function describeControls(failed: FailedExpectation, results: Results, subject: 
       ...(isAboutRun ? none : []),
       ...(obstacle === null ? [] : [sentence(`No control experiment was run: ${obstacle}`)]),
       // The sentence of a cause has the value too.
-      ...(causes.length > 0 && failed.measured !== null ? [] : finding),
+      ...(causes.length > 0 && unmet.measured !== null ? [] : finding),
       ...warnings,
       ...unserved,
       ...(example === null ? [] : [example.sentence]),

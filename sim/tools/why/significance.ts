@@ -7,6 +7,7 @@
  */
 
 import { sumOf } from '../../base/collections.ts';
+import { WHY_EVENTS } from './budget.ts';
 
 /** The runs of one seed, with the entry and without it. */
 export interface SeedPair {
@@ -30,8 +31,6 @@ const SCORE = { failsOnlyWith: 2, failsAnyway: -1, failsOnlyWithout: -6, confirm
 /** An entry that does harm with only a few seeds needs further rounds. Each ends with a test of the gains. */
 const SEEDS_PER_ROUND = 16;
 const MAX_ROUNDS = 3;
-/** Further rounds may take the pairs to this many events: half of the default budget of `why`. */
-const MAX_EVENTS = 1_500_000;
 /** In one round, a harmless entry reaches this z-score in less than 1% of the cases. */
 const MIN_Z_SCORE = 2.4;
 /** A regular gain explains nothing if it is less than this share of the miss: 10 ms do not explain 400 ms. */
@@ -49,7 +48,8 @@ export function decideCause(pairs: readonly SeedPair[], { events, miss }: Failed
   if (score >= 0 && isLarge && isSignificant(gains)) return true;
   // An entry that does great harm with a few seeds, and none with the others, takes more of them.
   const seeds = pairs.length + SEEDS_PER_ROUND;
-  return score > 0 && seeds <= MAX_ROUNDS * SEEDS_PER_ROUND && 2 * seeds * events <= MAX_EVENTS ? null : false;
+  const isAffordable = 2 * seeds * events <= WHY_EVENTS / 2;
+  return score > 0 && seeds <= MAX_ROUNDS * SEEDS_PER_ROUND && isAffordable ? null : false;
 }
 
 /** @param minGain a seed that gains less is no evidence for the entry. */

@@ -10,3 +10,5 @@ export const MAX_PARTS = 4;
 export const MAX_TRACE_STEPS = 30;
 /** The characters of one detail, which is indented below its step and should fit into 80 columns. */
 export const MAX_DETAIL_CHARACTERS = 60;
+/** A whole state, disk or setting is cut off after two lines. */
+export const MAX_RECORD_CHARACTERS = 140;

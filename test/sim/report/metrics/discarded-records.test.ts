@@ -34,6 +34,15 @@ describe.each(['summary', 'gauge'])('a %s', (kind) => {
   });
 });
 
+test('a formula that a user adds to a built-in system gets all operations too', () => {
+  const scenario = '{ system: chord, nodes: 2, duration: 20s, workload: { lookup: { every: 1s, count: 9 } } }';
+  const { plan } = loadText(scenario);
+  const system = { ...plan.system, summary: ({ world }) => ({ ended: world.ended().length }) };
+  const simulation = new Simulation({ ...plan, system }, { keepFirst: 2, gauges: false });
+  simulation.run();
+  expect(valuesReport(simulation).find(({ name }) => name === 'ended')?.value).toBe(9);
+});
+
 test('the samples of such a gauge have no statistics', () => {
   expect(evaluateExpectations(run('gauge', 8 * SECOND, '{ ended: { max: 5 } }'))[0]).toMatchObject(UNDECIDED);
 });

@@ -32,8 +32,8 @@ const skew = (at: string) => `{ at: ${at}, skew: { nodes: 3, by: 1s } }`;
 
 function causesIn(runner: CounterfactualRunner, concerned: readonly number[] = []): readonly (readonly number[])[] {
   const search = new CauseSearch(runner, concerned);
-  runToCompletion(search.search(function* () {}));
-  return search.causes.map((cause) => cause.map(({ recorded: mark }) => mark.us / 1000));
+  runToCompletion(search.search());
+  return [...search.causes.keys()].map((cause) => cause.map(({ recorded: mark }) => mark.us / 1000));
 }
 
 function answerIn(plan: Plan): WhyQuestion {
@@ -112,8 +112,8 @@ test('an old operation is found among many, although it never reached a concerne
   const script = `script: [ ${call('100ms', 2)}, ${asks}, ${call('9s', 1)}, ${call('9100ms', 1)} ]`;
   const search = new CauseSearch(runnerFor(planWith(`${script}, config: { limit: 3 }, ${FEW_CALLS}`)), [1]);
   const timesAfter = (work: typeof search.search) => {
-    runToCompletion(work.call(search, function* () {}));
-    return search.causes.map(([{ recorded }]) => recorded.us / 1000);
+    runToCompletion(work.call(search));
+    return [...search.causes.keys()].map(([{ recorded }]) => recorded.us / 1000);
   };
   expect(timesAfter(search.search)).toEqual([9_000, 9_100]);
   expect(timesAfter(search.searchOlder)).toEqual([9_000, 9_100, 100]);
