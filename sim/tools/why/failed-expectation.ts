@@ -11,12 +11,12 @@ import { Simulation } from '../../simulation/simulation.ts';
 import type { HasTime } from '../runs/time-limit.ts';
 import { playWithin } from './budget.ts';
 import { ControlRunner } from './control-runner.ts';
-import { Controls } from './controls.ts';
-import { startUsOf, traitEntry } from './entries.ts';
+import { Controls, type Difference } from './controls.ts';
+import { actionOf, startUsOf, traitEntry } from './entries.ts';
 import { type Example, findExample, listFailureSensitive, unservedSentences } from './example.ts';
 import type { Findings } from './findings.ts';
 import { listDeclaredFixes, listUndo } from './fixes.ts';
-import type { Pausable, RunQuestion, Sentence, WhyQuestion } from './question.ts';
+import type { ExplainedStep, Pausable, RunQuestion, Sentence, WhyQuestion } from './question.ts';
 import { describeRecovery, tryLongerRun } from './recovery.ts';
 import { sentence, warningSentences } from './sentences.ts';
 import type { Trait } from './setup.ts';
@@ -68,7 +68,7 @@ export class FailedExpectation {
   }
 
   /** Finds when the property becomes true in a longer run, unless the run itself has shown that. */
-  *tryMoreTime(): Pausable<void> {
+  *tryLongerDuration(): Pausable<void> {
     this.recovery ??= yield* tryLongerRun(this.runner);
   }
 }
@@ -145,6 +145,21 @@ export function listLikelyFixes({
   const verdicts = examples.flatMap(({ example }) => example?.record.judgement?.verdict ?? []);
   const symptoms = [...(unserved.length > 0 ? [UNSERVED] : []), expectation.subject.name, ...verdicts];
   return [...new Map([...listUndo(plan), ...symptoms.flatMap((symptom) => listDeclaredFixes(plan, symptom))])];
+}
+
+/** The necessary event of the replays that consists of the same faults. */
+export function findInReplays({ entries }: Difference, findings: Findings | undefined) {
+  const faults = entries.flatMap((entry) => actionOf(entry) ?? []);
+  // A fault that follows an event matches at any time.
+  const isAmong = ({ fact, step }: ExplainedStep) =>
+    fact.what === 'fault' &&
+    faults.some(
+      ({ label, atUs, afterEvent, keepsTime }) =>
+        label === fact.label && (atUs === step.event.timeUs || (afterEvent !== null && !keepsTime)),
+    );
+  const [cause, harmlessUs = 0] =
+    [...(findings?.causes ?? [])].find(([each]) => each.length === entries.length && each.every(isAmong)) ?? [];
+  return findings && cause && { cause, harmlessUs, runner: findings.runner };
 }
 
 /** What prevents one violation may not prevent the next. The findings then get to know that their fix is partial. */
