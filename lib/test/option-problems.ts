@@ -13,8 +13,13 @@ const OPTIONS = [
 ];
 
 /** The same problem with its path in the options, and with a hint that fits them. */
-export function relocateProblem(problem: Problem, system: System, { writes }: { readonly writes?: object }): Problem {
-  const [section, , name] = problem.path.split('.');
+export function relocateProblem(
+  problem: Problem,
+  system: System,
+  { writes, config }: { readonly writes?: object; readonly config?: unknown },
+): Problem {
+  const [section, ...inner] = problem.path.split('.');
+  const key = inner.at(-1) ?? '';
   const isUnknown = problem.found?.startsWith('unknown key');
   const [, property] = /^expect\.\d+\.(.+)/.exec(problem.path) ?? [];
   if (property !== undefined && !Object.hasOwn(propertiesOf(system), property))
@@ -22,11 +27,12 @@ export function relocateProblem(problem: Problem, system: System, { writes }: { 
   const path = problem.path
     .replace(/^hunt\./, '')
     .replace(/^network\.calm/, 'calm')
-    .replace(/^workload\.\d+/, name in Object(writes) ? 'writes' : 'operations');
+    .replace(/^workload\.\d+/, inner[1] in Object(writes) ? 'writes' : 'operations');
   if (isUnknown && !path.includes('.'))
     return { ...problem, path, expected: 'an option of fuzz', hint: didYouMean(path, OPTIONS) };
-  const isOperation = isUnknown && section === 'workload' && path.split('.').length === 2;
-  return { ...problem, path, ...(isOperation && suggestOperations(name, system)) };
+  if (!isUnknown || path.split('.').length !== 2) return { ...problem, path };
+  if (section === 'config') return { ...problem, path, ...suggestKeys(section, key, Object(config)[key], system) };
+  return { ...problem, path, ...(section === 'workload' && suggestKeys(section, key, { rate: '1/s' }, system)) };
 }
 
 /** A scenario may also expect metrics, of which there are hundreds. */
@@ -38,10 +44,11 @@ function describeUnknownProperty(name: string, system: System): Partial<Problem>
   return { found: `the metric "${name}"`, expected, hint };
 }
 
-/** What a scenario file is told about this name. Only the text of a scenario gets that search for synonyms. */
-function suggestOperations(name: string, system: System): Partial<Problem> {
-  const text = JSON.stringify({ system: system.name, duration: '1m', workload: { [name]: { rate: '1/s' } } });
+/** What a scenario file is told about this key. Only the text of a scenario gets that search for synonyms. */
+function suggestKeys(section: 'config' | 'workload', key: string, value: unknown, system: System): Partial<Problem> {
+  const text = JSON.stringify({ system: system.name, duration: '1m', [section]: { [key]: value } });
   const loaded = loadScenario(text, { file: 'fuzz', systems: systemsWith(system) });
-  const { hint = null, notes = [] } = (!loaded.ok && loaded.problems.find(({ path }) => path.endsWith(name))) || {};
-  return { hint, notes: notes.filter((note) => Object.hasOwn(system.operations, note.split(':')[0])) };
+  const { hint = null, notes = [] } = (!loaded.ok && loaded.problems.find(({ path }) => path.endsWith(key))) || {};
+  // The other notes are examples in YAML.
+  return { hint, notes: notes.filter((note) => /^\w+: /.test(note)) };
 }

@@ -1,5 +1,9 @@
 import { expect, test } from 'vitest';
+import { chord } from '../../../lib/systems.ts';
 import { respellOptions } from '../../../lib/test/options.ts';
+import { systemsWith } from '../../../lib/test/scenario.ts';
+import { loadVariations } from '../../../lib/test/variations.ts';
+import { planForSeed } from '../../../sim/tools/hunt/variation/swarm.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
 import { runFuzz } from '../../support/fuzz.ts';
 import { createCache } from '../../support/systems/cache.ts';
@@ -29,6 +33,7 @@ test.each([
   { runs: Number.NaN },
   { seconds: '1m' },
   { faults: 3 },
+  { nodes: { peer: 3 } },
   { loss: ['1%', '5%'] },
   { expect: { kept: 'always' } },
   { hunt: { nodes: [2, 3] } },
@@ -56,4 +61,11 @@ test.each([
   [{ workload: [{ read: '2/s' }], operations: { write: '1/s' } }, { operations: { read: '2/s', write: '1/s' } }],
 ])('%j has only one reading', (written, meant) => {
   expect(respellOptions(written)).toEqual(meant);
+});
+
+test('churn without an end stops at the calm phase, if a deadline must follow it', () => {
+  const load = (checks) => loadVariations(chord, { nodes: 4, churn: { joins: '6/min' }, ...checks }, Error).base;
+  const endUs = (checks) => planForSeed(load(checks), '1', systemsWith(chord)).churn[0].untilUs;
+  expect(endUs({ eventually: ['ideal ring'], calm: '40s' })).toBe(40e6);
+  expect(endUs({ always: ['at most one ring'], duration: '2m' })).toBeGreaterThan(40e6);
 });
