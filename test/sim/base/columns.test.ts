@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { AppendLog } from '../../../sim/base/append-log.ts';
 import { indices } from '../../../sim/base/collections.ts';
-import { Columns, type ColumnsState, concatValues, countValues } from '../../../sim/base/columns.ts';
+import { Column, Columns, type ColumnsState, concatValues, countValues } from '../../../sim/base/columns.ts';
 import { runs } from '../../support/long.ts';
 
 function listsIn(columns: Columns): Readonly<Record<string, readonly number[]>> {
@@ -61,4 +61,30 @@ test.each([0, 1, 1_023, 1_024, 1_025])('a branch after %d numbers does not chang
   const second = push(-3);
   const withMore = (...more: readonly number[]) => [...indices(count), ...more].join();
   expect([first, second, fork].map(restore)).toEqual([withMore(-1, -2), withMore(-3), withMore()]);
+});
+
+test.each([
+  [255, 1],
+  [256, 4],
+  [2 ** 32 - 1, 4],
+  [2 ** 32, 8],
+  [0.5, 8],
+  [-1, 8],
+  [-0, 8],
+])('a thousand numbers keep %d exactly, in %d bytes each', (largest, bytes) => {
+  const column = new Column('ask', 'hops');
+  const numbers = [...indices(1_023).map((n) => n % 7), largest];
+  for (const number of numbers) column.push(number);
+  expect([...concatValues([column])]).toEqual(numbers);
+  expect(column.parts().map(({ byteLength }) => byteLength)).toEqual([1_024 * bytes]);
+});
+
+test('a branch keeps a fraction where another branch has only counts', () => {
+  const column = new Column('ask', 'hops');
+  column.push(1);
+  const fork = column.snapshot();
+  for (const _ of indices(2_000)) column.push(2);
+  column.restore(fork);
+  column.push(0.5);
+  expect([...concatValues([column])]).toEqual([1, 0.5]);
 });
