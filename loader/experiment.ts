@@ -67,9 +67,12 @@ export async function loadExperiment(
       { ...options, seed, set, isVaried: varied.length > 0 },
       { ...context, warn },
     ).catch((error: unknown) => {
-      throw error instanceof InputError && label !== ''
-        ? new InputError(`${error.message}\n  in the run "${label}"`)
-        : error;
+      if (!(error instanceof InputError)) throw error;
+      // A level reaches the scenario as an override, but the user has typed another option.
+      const message = error.message.replace(/^--set (\S+):/gm, (whole, path) =>
+        factors.some(({ name }) => name === path) ? `--vary ${path}:` : whole,
+      );
+      throw new InputError(label === '' ? message : `${message}\n  in the run "${label}"`);
     });
     return {
       ...source,

@@ -4,7 +4,7 @@
  * The shares of a row are those of its report: of the measured time, or of each side during a partition.
  * Only after a fault by the user, which no scenario has planned, do they begin with that fault.
  */
-import { firstIndex } from '../../sim/base/collections.ts';
+import { firstIndex, sumOf } from '../../sim/base/collections.ts';
 import { formatDuration } from '../../sim/base/time.ts';
 import { hasLedger } from '../../sim/contract/ledger.ts';
 import { hasJudge } from '../../sim/contract/no-judge.ts';
@@ -17,19 +17,19 @@ import type { TimeWindow } from '../../sim/scenario/plan.ts';
 import { describeSpared, describeVictims, groupServers } from './crashes.ts';
 import {
   countRequests,
-  describeCrossing,
   describeEarlier,
   describeFailures,
   describeNotStored,
   describeOutage,
   describeServers,
+  formatRange,
 } from './facts.ts';
 import { CONDITIONS, listHostsBySide } from './fairness.ts';
 import { type Faults, nameSides, readFaults } from './faults.ts';
 import { formatTime } from './format.ts';
 import type { Cell } from './marks.ts';
 import type { Experiment, Runs } from './runs.ts';
-import { fillCells, type Phase, planPhases } from './strip.ts';
+import { fillCells, type Phase, planPhases, wasOvertaken } from './strip.ts';
 import { resultAt, type SplitReading, type Track, type TrackedRequest } from './track.ts';
 import { describeVariant, groupTraits, type TraitGroup } from './traits.ts';
 
@@ -96,7 +96,7 @@ interface Moment {
 
 const MAX_SIDES = 3;
 const MAX_CRASHES = 3;
-const ONE_CRASH = 'No ranking follows: another crashed host, or a partition, may change each row.';
+const ONE_CRASH = 'This is no ranking: another crashed host, or a partition, may harm other rows.';
 
 /** From the first request until the last. */
 export function findShownTime({ runs }: Experiment): TimeWindow {
@@ -134,11 +134,21 @@ export function buildBoard(runs: Runs, step: number, cells: number): Board {
   const hasServers = runs.tracks.some(({ simulation }) => groupServers(simulation).size > 0);
   const hasSeveralSystems = findCommon(plans.map(({ system }) => system.name)) === null;
   const isCrash = moments.every((each) => each.faults.noun === 'host down');
+  const rows = moments.map((moment, index) => {
+    const own = [
+      ...(faults === null ? moment.faults.sentences : []),
+      ...(period === null ? [`${describePeriod(moment, shown)}.`] : []),
+    ];
+    return buildRow(experiment.runs[index].label, moment, { phases, own, plans, hasServers });
+  });
+  const isJudged = plans.every(({ system }) => hasJudge(system));
+  const course = faults?.length === 1 && isJudged ? describeCourse(moments, rows) : [];
+  const common = faults?.length === 0 ? ['No fault so far.'] : (faults ?? ['Each row names its own faults.']);
   return {
     title: experiment.title,
     subject: describeSubject(experiment),
     nowUs,
-    faults: describeCommonFaults(faults, moments, differences.length === 0),
+    faults: [...common, ...course],
     caveat: hasServers && hasSeveralSystems && isCrash ? ONE_CRASH : null,
     isFair: differences.length === 0,
     conditions: [
@@ -146,16 +156,10 @@ export function buildBoard(runs: Runs, step: number, cells: number): Board {
       describeSeeds(plans),
     ],
     phases,
-    period: period ?? "Requests of each row's period",
-    rows: moments.map((moment, index) => {
-      const own = [
-        ...(faults === null ? moment.faults.sentences : []),
-        ...(period === null ? [`${describePeriod(moment, shown)}.`] : []),
-      ];
-      return buildRow(experiment.runs[index].label, moment, { phases, own, plans, hasServers });
-    }),
+    period: period ?? 'Each row has its own period',
+    rows,
     traits: groupTraits(experiment.runs),
-    isJudged: plans.every(({ system }) => hasJudge(system)),
+    isJudged,
     meanings: describeMeanings(plans),
   };
 }
@@ -165,21 +169,33 @@ function findCommon<T>(values: readonly T[]): T | null {
   return new Set(values.map((value) => JSON.stringify(value))).size === 1 ? values[0] : null;
 }
 
-/** @param common the sentences about faults, if all runs have the same. */
-function describeCommonFaults(
-  common: readonly string[] | null,
-  moments: readonly Moment[],
-  isFair: boolean,
-): readonly string[] {
-  if (common === null) return ['Each row names its own faults.'];
-  if (common.length === 0) return ['No fault so far.'];
-  // A request that no process has accepted names no file.
-  const crossing = moments.flatMap(({ requests, period, sides }) => {
-    const during = requests.filter(({ startUs }) => isInWindow(startUs, period));
-    const isKnown = sides !== null && common.length === 1 && during.every(({ subject }) => subject !== undefined);
-    return isKnown ? [describeCrossing(during, sides.split)] : [];
-  });
-  return [...common, ...((isFair && findCommon(crossing)) || [])];
+/** For a partition that has healed: the range of all runs before, during and after it. It names no run. */
+function describeCourse(moments: readonly Moment[], rows: readonly BoardRow[]): readonly string[] {
+  const untilUs = findCommon(
+    moments.map(({ sides }) => (sides?.split.sides.length === 2 ? sides.split.untilUs : null)),
+  );
+  if (untilUs == null) return [];
+  const formatWhere = (isIn: (request: TrackedRequest, moment: Moment) => boolean) =>
+    formatRange(
+      moments.map((moment) =>
+        countRequests(
+          moment.requests.filter((request) => isIn(request, moment)),
+          moment.nowUs,
+        ),
+      ),
+    );
+  const [before, during, after] = [
+    formatWhere((request, { period }) => request.startUs < period.fromUs && !wasOvertaken(request, period.fromUs)),
+    formatRange(
+      rows.map(({ strips }) => ({
+        correct: sumOf(strips, ({ counts }) => counts.correct),
+        total: sumOf(strips, ({ counts }) => counts.total),
+      })),
+    ),
+    formatWhere(({ startUs }) => startUs >= untilUs),
+  ];
+  if (before === null || during === null || after === null) return [];
+  return [`Failures in each run, both sides: ${before} before, ${during} during, ${after} after.`];
 }
 
 function readMoment(runs: Runs, track: Track, step: number, shown: TimeWindow): Moment {
@@ -271,16 +287,19 @@ function buildRow(label: string, moment: Moment, { phases, own, plans, hasServer
     measured: countRequests(inWindow(measuredTime(plan)), nowUs),
     facts: [
       ...(hasBroken ? [`A contract violation ended this run at ${formatTime(nowUs)}.`] : []),
+      ...(requests.length === 0 && nowUs > 0 && plan.workload.length === 0 ? ['No requests so far.'] : []),
       ...own,
       ...earlier.standing,
       ...faults.crashes.slice(0, MAX_CRASHES).map((crash) => describeVictims(crash, track, hasServers)),
-      ...(sides === null ? describeOutage(requests, faultUs, nowUs) : []),
+      ...(sides === null && faults.isSingle && earlier.standing.length === 0
+        ? describeOutage(requests, faultUs, nowUs)
+        : []),
       ...failures.slice(0, 1),
       ...(sides === null ? [] : describeServers(sides.split, names, simulation)),
       ...describeVariant(plan, plans),
       ...earlier.others,
       ...failures.slice(1, 2),
-      ...describeSpared(faults.crashes, simulation),
+      ...(faults.crashes.length === 0 ? [] : describeSpared(track, nowUs)),
       ...failures.slice(2),
       ...describeNotStored(counted, nowUs),
     ],

@@ -61,15 +61,15 @@ export function describeVictims(crash: Firing, track: Track, isAmongServers: boo
 }
 
 /** What the crashes have left: copies of the files, and the servers that exist only once. */
-export function describeSpared(crashes: readonly Firing[], simulation: Simulation): readonly string[] {
-  if (crashes.length === 0) return [];
+export function describeSpared(track: Track, nowUs: number): readonly string[] {
+  const { simulation } = track;
   const { system, config } = simulation.plan;
-  const hit = new Set(crashes.flatMap(({ targets }) => targets));
+  const hit = new Set(track.listFirings(nowUs).flatMap(({ targets, isOfNetwork }) => (isOfNetwork ? [] : targets)));
   const singles = [...groupServers(simulation).values()].flatMap((all) =>
-    all.length === 1 && !hit.has(all[0].address) ? all : [],
+    all.length === 1 && !hit.has(all[0].address) && (all[0].stoppedAtUs ?? Infinity) > nowUs ? all : [],
   );
   const servers = [...Map.groupBy(singles, ({ host }) => host)].map(
-    ([host, all]) => `Not hit this time: ${host}, with its only ${joinWithAnd(all.map(({ role }) => role))}.`,
+    ([host, all]) => `Its only ${joinWithAnd(all.map(({ role }) => role))} survived, as ${host} did not crash.`,
   );
   return [system.profile?.describeCopies?.(config) ?? [], servers].flat();
 }

@@ -1,6 +1,6 @@
 /** What a row says in words. Each sentence is a count or an event of that run. None ranks the runs, or speaks of other seeds. */
 
-import { capitalize, formatNumber } from '../../sim/base/format.ts';
+import { formatNumber } from '../../sim/base/format.ts';
 import { formatDuration, SECOND } from '../../sim/base/time.ts';
 import { OVERDUE } from '../../sim/contract/engine-verdicts.ts';
 import { hasLedger } from '../../sim/contract/ledger.ts';
@@ -18,7 +18,7 @@ const OF_LEDGER: Readonly<Record<string, string>> = {
   superseded: 'it gave an old version',
   unpublished: 'it gave something that nobody had published',
   gone: 'not found, and the publisher was down',
-  inconclusive: 'it admitted that its search was incomplete',
+  inconclusive: 'the search admitted it was incomplete',
   error: 'it reported an error',
 };
 
@@ -40,13 +40,18 @@ export function describeFailures(requests: readonly TrackedRequest[], nowUs: num
   const bySize = <T>(groups: Map<T, TrackedRequest[]>) => [...groups].sort(([, a], [, b]) => b.length - a.length);
   const byClass = bySize(Map.groupBy(failed, (request) => resultAt(request, nowUs).class)).map(([name, all]) =>
     bySize(Map.groupBy(all, (request) => explainKind(resultAt(request, nowUs).kind, request, plan))).flatMap(
-      ([reason, { length }]) => {
-        const count = `${length < all.length ? `${formatNumber(length)} of` : 'all'} ${formatNumber(all.length)}`;
-        return reason === null ? [] : `${capitalize(CLASS_NAMES[name])} (${count}): ${reason}.`;
-      },
+      ([reason, { length }]) =>
+        reason === null ? [] : `Why ${CLASS_NAMES[name]}${qualify(length / all.length)}: ${reason}.`,
     ),
   );
   return [...byClass.flatMap((each) => each.slice(0, 1)), ...byClass.flatMap((each) => each.slice(1))];
+}
+
+/** In words, because a count beside the row's percentages is read as one of them. */
+function qualify(share: number): string {
+  if (share === 1) return '';
+  if (share > 0.5) return ', mostly';
+  return share < 0.1 ? ', rarely' : ', partly';
 }
 
 function explainKind(kind: string | null, { startUs, dueUs, end }: TrackedRequest, { system }: Plan): string | null {
@@ -87,14 +92,12 @@ export function describeEarlier(
   };
 }
 
-const findFileAge = ({ startUs, publication }: TrackedRequest) => publication && startUs - publication.startUs;
-
 /** The age of a file, in whole seconds, up to which these failures occurred. Null unless most requests were for older files. */
 function findAgeLimit(requests: readonly TrackedRequest[], name: EndedClass, nowUs: number): number | null {
   const failed = requests.filter((request) => resultAt(request, nowUs).class === name);
-  const oldestUs = failed.reduce((us, request) => Math.max(us, findFileAge(request) ?? Infinity), 0);
+  const oldestUs = failed.reduce((us, { fileAgeUs = Infinity }) => Math.max(us, fileAgeUs), 0);
   const limitUs = roundUpToSecond(oldestUs);
-  const older = requests.filter((request) => (findFileAge(request) ?? 0) >= limitUs);
+  const older = requests.filter(({ fileAgeUs = 0 }) => fileAgeUs >= limitUs);
   return 2 * older.length > requests.length ? limitUs : null;
 }
 
@@ -130,12 +133,14 @@ export function describeNotStored(requests: readonly TrackedRequest[], nowUs: nu
   return isNotable ? [`${formatNumber(length)} correct: "no such file", and it had not been stored.`] : [];
 }
 
-/** The hard requests of a partition. @param requests those that began during it. */
-export function describeCrossing(requests: readonly TrackedRequest[], split: Split): readonly string[] {
-  const sideOf = ({ client }: TrackedRequest) => findSide(split, client ?? -1);
-  const { length } = requests.filter((each) => each.publication && sideOf(each.publication) !== sideOf(each));
-  const share = formatPercent(length, requests.length);
-  return length === 0 ? [] : [`During it, ${share} of the requests were for a file published on the other side.`];
+/** The lowest and the highest share of failed requests, as `44–67%`. Null if a run has no such requests. */
+export function formatRange(all: readonly Pick<RequestCounts, 'correct' | 'total'>[]): string | null {
+  if (all.some(({ total }) => total === 0)) return null;
+  const sorted = all.toSorted((a, b) => b.correct / b.total - a.correct / a.total);
+  const ends = [sorted[0], sorted[sorted.length - 1]].map(({ correct, total }) =>
+    formatPercent(total - correct, total),
+  );
+  return ends[0] === ends[1] ? ends[0] : `${ends[0].slice(0, -1)}–${ends[1]}`;
 }
 
 /** The kinds of servers that only one side has. */

@@ -17,6 +17,8 @@ export interface Faults {
   /** A name for that time. */
   readonly noun: '' | 'host down' | 'partition' | 'churn' | 'faults';
   readonly sentences: readonly string[];
+  /** Whether all began at one moment. Otherwise the time since the first says little. */
+  readonly isSingle: boolean;
   /** The crashes of hosts. */
   readonly crashes: readonly Firing[];
 }
@@ -47,6 +49,7 @@ export function readFaults(track: Track, step: number, nowUs: number): Faults {
       ...shown.flatMap((firing) => describeFault(firing, endUs(firing), split, track)),
       ...(others.length > shown.length ? [`Further faults: ${formatNumber(others.length - shown.length)}.`] : []),
     ],
+    isSingle: churn.length === 0 && others.every(({ began }) => began.us === others[0].began.us),
     crashes: others.filter(({ kind }) => kind === 'crashHost'),
   };
 }

@@ -49,6 +49,9 @@ export interface SideBySideOptions {
 
 const SLICE_MS = 20;
 const FRAME_MS = 66;
+/** While the runs cannot keep up, they get this many times as long as the last frame took. */
+const WORK_PER_FRAME = 20;
+const MAX_FRAME_MS = 500;
 const DEFAULT_PLAYING_US = 40 * SECOND;
 
 function chooseSpeed(spanUs: number): Speed {
@@ -67,7 +70,8 @@ export class SideBySide {
   private wantedUs: number;
   private isSeeking = true;
   private tickedMs: number;
-  private drawnMs = -Infinity;
+  /** While the runs cannot keep up, no frame is drawn before this time. */
+  private nextFrameMs = -Infinity;
   private cancel = () => {};
 
   constructor(options: SideBySideOptions) {
@@ -112,7 +116,7 @@ export class SideBySide {
     this.runs.needless = null;
     this.perform(action);
     this.tickedMs = this.options.clock.now();
-    this.drawnMs = -Infinity;
+    this.nextFrameMs = -Infinity;
     this.stop();
     this.tick();
   }
@@ -183,9 +187,11 @@ export class SideBySide {
       if (isThere && isAtEnd) this.isPlaying = false;
       if (!isThere) this.cancel = clock.soon(this.tick);
       else if (this.isPlaying) this.cancel = clock.after(FRAME_MS, this.tick);
-      if (!isThere && startMs - this.drawnMs < FRAME_MS) return;
+      if (!isThere && startMs < this.nextFrameMs) return;
+      const drawingMs = clock.now();
       changed();
-      this.drawnMs = clock.now();
+      const nowMs = clock.now();
+      this.nextFrameMs = nowMs + Math.max(FRAME_MS, Math.min(MAX_FRAME_MS, WORK_PER_FRAME * (nowMs - drawingMs)));
     } catch (error) {
       this.stop();
       fail(error);

@@ -22,8 +22,8 @@ export interface TrackedRequest {
   readonly client: Address | null;
   /** What it asks for: a file of the ledger, or else the operation. Undefined if no process accepted it. */
   readonly subject: unknown;
-  /** The latest publication of its file; undefined for all but requests for such files. */
-  readonly publication?: TrackedRequest | undefined;
+  /** The time since the latest publication of its file began; undefined for all but requests for such files. */
+  readonly fileAgeUs?: number | undefined;
   /** If it is still pending after this time, it has no result. */
   readonly dueUs: number;
   /** Null while it is pending. */
@@ -73,7 +73,7 @@ export class Track {
   /** For each crash of a host, by its moment. */
   private readonly censuses = new Map<Firing['began'], Census>();
   private readonly limitUs: number;
-  private readonly publications = new Map<string, TrackedRequest>();
+  private readonly publishedUs = new Map<string, number>();
   private seenFirings = 0;
   private readonly pending = new Map<OperationId, TrackedRequest>();
   /** How many of the run's bad requests it has searched for unserved ones. */
@@ -139,9 +139,10 @@ export class Track {
     const dueUs = startUs + overdueAfterUs(simulation.plan, operation.kind);
     const file = simulation.findFile(id);
     const isPublication = operation.kind === simulation.plan.system.publishing?.operation;
-    const publication = file === undefined || isPublication ? undefined : this.publications.get(file);
-    const request = { startUs, client: issuer, subject: file ?? operation, publication, dueUs, end: null };
-    if (file !== undefined && isPublication) this.publications.set(file, request);
+    if (file !== undefined && isPublication) this.publishedUs.set(file, startUs);
+    const publishedUs = file === undefined || isPublication ? undefined : this.publishedUs.get(file);
+    const fileAgeUs = publishedUs === undefined ? undefined : startUs - publishedUs;
+    const request = { startUs, client: issuer, subject: file ?? operation, fileAgeUs, dueUs, end: null };
     this.requests.push(request);
     this.pending.set(id, request);
   }

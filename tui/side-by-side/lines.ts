@@ -94,7 +94,8 @@ export class BoardLines {
     const variant = [muted(pad(row.variant === '' ? '' : `(${row.variant})`, labelColumns))];
     const blank = [plain(' '.repeat(labelColumns))];
     const strips = row.strips.map((strip, index) => [...([label, variant][index] ?? blank), ...this.drawStrip(strip)]);
-    const gap = plain(' ');
+    // Without a line between them, a variant is read as the start of a sentence.
+    const gap = row.variant === '' ? plain(' ') : muted('│ ');
     // Below several strips, the column of the labels is free.
     const [first, rest] =
       strips.length === 1

@@ -75,6 +75,7 @@ test.each([
   ['--vary sytem', 'expected path=value,value, or system, or fault, or size'],
   ['--vary fault=crsh', 'expected one of none, crash'],
   ['--vary config.successors=2,many', 'in the run "many"'],
+  ['--vary config.sucessors=2,3', '--vary config.sucessors: found unknown key'],
   ['--vary seed=1..13', 'expected at most 12'],
   ['--vary system --trace t.ndjson', 'choose one, as with --vary system=ring'],
 ])('%s is refused', async (options, message) => {

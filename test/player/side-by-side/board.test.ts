@@ -44,16 +44,17 @@ describe('during and after a partition', () => {
     expect(rows[1].facts).toContain('Only west has its database, agent, gateway and node.');
   });
 
-  test('the head has the share of requests for files of the other side', () => {
-    const { history, world } = runs.tracks[0].simulation;
-    const isWest = ({ issuer }: (typeof history)[number]) => world.process(issuer).host.startsWith('west');
-    const uploads = history.filter(({ operation }) => operation.kind === 'upload');
-    const publishers = new Map(uploads.map((each) => [each.operation.file.name, isWest(each)]));
-    const during = history.filter(({ startUs }) => startUs >= 12 * SECOND && startUs < 22 * SECOND);
-    const crossing = during.filter(
-      (each) => each.operation.kind === 'download' && publishers.get(each.operation.name) !== isWest(each),
-    );
-    expect(at().faults[1]).toContain(`${Math.round((100 * crossing.length) / during.length)}% of the requests`);
+  test('the head has the range of the shares of failures, as the reports have them', () => {
+    const [low, high] = runs.experiment.runs
+      .map(({ plan }) => readReport(plan, Infinity).sides)
+      .map(
+        (sides) =>
+          sumOf(sides, (each) => each.correct) / sumOf(sides, (each) => each.correct + each.wrong + each.noResult),
+      )
+      .map((share) => Math.round(100 * (1 - share)))
+      .sort((a, b) => a - b);
+    expect(at().faults[1]).toContain(`: 0% before, ${low}–${high}% during,`);
+    expect(at(20).faults).toHaveLength(1);
   });
 
   test('an earlier moment shows nothing of the future', () => {
@@ -93,9 +94,17 @@ test('a row says what ran on a host that has crashed', () => {
     'It has no servers: west-2 ran 1 of its 4 peers.',
     'west-2 ran its only database and its only agent.',
   ]);
-  expect(rows[0].facts).toContain('Each file is stored on 3 peers.');
-  expect(rows[1].facts).toContain('Not hit this time: west-1, with its only gateway and node.');
+  expect(rows[0].facts).toContain('It is set to store each file on 3 peers.');
+  expect(rows[1].facts).toContain('Its only gateway and node survived, as west-1 did not crash.');
   expect(isFair).toBe(true);
+});
+
+test('a server that another fault has hit has not survived, and a host that is down cannot crash', () => {
+  const faults =
+    'faults=[{ at: 11s, crash: database }, { at: 12s, crashHost: west-1 }, { at: 13s, crashHost: west-1 }]';
+  const board = play({ news: [...NEWS, faults] }).at();
+  expect(board.rows[0].facts).toContain('Its only agent survived, as west-2 did not crash.');
+  expect(board.faults.join(' ')).not.toContain('0:13');
 });
 
 test('a crash is told with the peers that ran then, whoever left before or joins later', () => {
@@ -109,6 +118,10 @@ test('a row says which failures were there before the fault, and for which files
   const gossip = ['system=gossip', 'config={ t1: 500ms, t2: 250ms }', 'workload.1.request.latest=12'];
   const { facts } = play({ gossip: [...gossip, 'faults={ at: 25s, crashHost: west-2 }'] }).at().rows[0];
   expect(facts[0]).toMatch(/^Already \d+% wrong before the fault, all for files under [12]s old\.$/);
+});
+
+test('an empty row says that its run has no requests', () => {
+  expect(play({ a: [] }, 'system: chord\nduration: 2s').at().rows[0].facts).toEqual(['No requests so far.']);
 });
 
 test('the board says what the traits do in which runs differ', () => {
