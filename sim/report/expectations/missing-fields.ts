@@ -25,19 +25,8 @@ export interface MissingField {
 /** The simulator defines all fields of these. */
 const FIXED_OWNERS = ['world', 'process', 'record', 'seen'];
 
-/** An observation has only some of these. */
-const OBSERVED = {
-  kind: 0,
-  address: 0,
-  before: 0,
-  after: 0,
-  from: 0,
-  record: 0,
-  note: 0,
-  status: 0,
-  wasSaving: 0,
-  confirmedState: 0,
-};
+/** The fields of all kinds of observations, which a memory gets as `seen`. */
+const SEEN = ['kind', 'address', 'before', 'after', 'from', 'record', 'note', 'status', 'wasSaving', 'confirmedState'];
 
 /** None for a property of Peerscope itself. */
 export function listMissingFields(name: string, simulation: Simulation): readonly MissingField[] {
@@ -49,7 +38,7 @@ export function listMissingFields(name: string, simulation: Simulation): readonl
     const { owner, field, holder } = read;
     // Roles and kinds have different fields, so it is enough if one has it.
     const holders = listHolders(read, selected, simulation).filter(isRecord);
-    const known = [...new Set(holders.flatMap(Object.keys))];
+    const known = owner === 'seen' ? SEEN : [...new Set(holders.flatMap(Object.keys))];
     const isOptional = system.optionalFields?.some((each) => path.endsWith(each));
     if (known.includes(field) || reads.paths.has(path) || isOptional) return [];
     if (Array.isArray(holder)) return { path, meant: field === 'size' ? 'length' : null, known, isMistake: true };
@@ -69,7 +58,6 @@ export function isUsersProperty(name: string, { properties }: System): boolean {
 
 /** @param selected the operations whose results the property selects. */
 function listHolders({ owner, holder }: MissingRead, selected: readonly string[], { world, history }: Simulation) {
-  if (owner === 'seen') return [OBSERVED];
   if (owner === 'state') return allProcesses(world).map(({ state }) => state);
   if (owner !== 'operation' && owner !== 'outcome') return [holder];
   const records = history.filter(({ operation }) => selected.length === 0 || selected.includes(operation.kind));

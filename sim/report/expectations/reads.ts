@@ -36,12 +36,10 @@ export function traceWith(change: Counterfactual, name: string, simulation: Simu
   const property = system.properties[name];
   try {
     reads.holds = checkProperty(property, world, reads.watch('judgeState', simulation.judged)) === null;
-    for (const seen of property.memory ? simulation.observers.memories.samples.values() : [])
-      property.memory?.observe(
-        structuredClone(simulation.world.recall?.(name)),
-        reads.watch('seen', seen),
-        simulation.world,
-      );
+    // A copy, because `observe` may change the memory in place.
+    const memory = structuredClone(simulation.world.recall?.(name));
+    for (const seen of simulation.observers.memories.samples.values())
+      property.memory?.observe(memory, reads.watch('seen', seen), simulation.world);
   } catch {
     // The run has reported the errors of real checks. This one sees only some operations.
   }
