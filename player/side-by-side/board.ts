@@ -40,8 +40,8 @@ export interface Board {
   readonly nowUs: number;
   /** What has happened to all runs. */
   readonly faults: readonly string[];
-  /** For a crash among different systems: the choice of the host decides which of them lose a server. */
-  readonly caveat: string | null;
+  /** What the faults mean for all rows together. */
+  readonly remarks: readonly string[];
   /** Whether hosts, faults and requests have been the same so far. */
   readonly isFair: boolean;
   /** That, or from when they differ, and which seed the runs have. */
@@ -96,6 +96,7 @@ interface Moment {
 
 const MAX_SIDES = 3;
 const MAX_CRASHES = 3;
+/** The choice of the host decides which systems lose a server. */
 const ONE_CRASH = 'This is no ranking: another crashed host, or a partition, may harm other rows.';
 
 /** From the first request until the last. */
@@ -148,8 +149,8 @@ export function buildBoard(runs: Runs, step: number, cells: number): Board {
     title: experiment.title,
     subject: describeSubject(experiment),
     nowUs,
-    faults: [...common, ...course],
-    caveat: hasServers && hasSeveralSystems && isCrash ? ONE_CRASH : null,
+    faults: common,
+    remarks: hasServers && hasSeveralSystems && isCrash ? [ONE_CRASH] : course,
     isFair: differences.length === 0,
     conditions: [
       ...(differences.length === 0 ? ['Same hosts, faults and requests in each run.'] : differences),

@@ -47,7 +47,7 @@ export class BoardLines {
 
   /** What has happened, whether the comparison is fair, and the heads of the columns. */
   drawHead(leastSentenceRows = 0): readonly Line[] {
-    const { faults, caveat, conditions, isFair, phases, period, isJudged } = this.board;
+    const { faults, remarks, conditions, isFair, phases, period, isJudged } = this.board;
     const sentences = (texts: readonly string[], paint: (text: string) => Span) =>
       selectFacts(texts, this.columns - 1, Infinity).map((line) => [plain(' '), paint(line)]);
     const names = this.joinPhases((index) => [muted(pad(phases[index].name, phases[index].cells))]);
@@ -58,7 +58,7 @@ export class BoardLines {
     const hasVariants = this.board.rows.some(({ variant }) => variant !== '');
     const said = [
       ...sentences(faults, strong),
-      ...sentences(caveat === null ? [] : [caveat], plain),
+      ...sentences(remarks, plain),
       ...sentences(conditions, isFair ? muted : warn),
     ];
     return [

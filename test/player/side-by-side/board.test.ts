@@ -39,7 +39,7 @@ describe('during and after a partition', () => {
 
   test('the board names the sides, the period, and the servers that one side lacks', () => {
     const { faults, period, rows } = at();
-    expect(faults[0]).toBe('From 0:12 to 0:22, a partition separated west (2 hosts) from east (2 hosts).');
+    expect(faults).toEqual(['From 0:12 to 0:22, a partition separated west (2 hosts) from east (2 hosts).']);
     expect(period).toBe('Requests from 0:12 to 0:22');
     expect(rows[1].facts).toContain('Only west has its database, agent, gateway and node.');
   });
@@ -53,8 +53,8 @@ describe('during and after a partition', () => {
       )
       .map((share) => Math.round(100 * (1 - share)))
       .sort((a, b) => a - b);
-    expect(at().faults[1]).toContain(`: 0% before, ${low}–${high}% during,`);
-    expect(at(20).faults).toHaveLength(1);
+    expect(at().remarks[0]).toContain(`: 0% before, ${low}–${high}% during,`);
+    expect(at(20).remarks).toEqual([]);
   });
 
   test('an earlier moment shows nothing of the future', () => {

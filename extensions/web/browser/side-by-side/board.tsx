@@ -25,7 +25,7 @@ export function BoardView({ board, onOpen }: { readonly board: Board; readonly o
       style={{ '--phases': phases.map(({ cells }) => `minmax(0, ${cells}fr)`).join(' ') } as CSSProperties}
     >
       <h1>{joinSentences(board.faults)}</h1>
-      {board.caveat !== null && <p>{tRun(board.caveat)}</p>}
+      <p>{joinSentences(board.remarks)}</p>
       <p className={board.isFair ? 'conditions' : 'conditions unfair'}>{joinSentences(board.conditions)}</p>
       <div className="line heads">
         <div className="phases">
