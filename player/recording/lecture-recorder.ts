@@ -2,6 +2,7 @@
  * Adds the rest of a session to the recording of the current timeline: where the user began, and
  * the other branches. Each of these is run once more, in slices, and only the result is kept.
  */
+import { isSameList } from '../../sim/base/collections.ts';
 import type { Plan } from '../../sim/index.ts';
 import { BranchRecorder } from '../../sim/recording/branch-recorder.ts';
 import { toOtherBranch } from '../../sim/recording/lecture.ts';
@@ -113,6 +114,3 @@ export class LectureRecorder {
     return track;
   }
 }
-
-const isSameList = (a: readonly Track[], b: readonly Track[]) =>
-  a.length === b.length && a.every((each, i) => each === b[i]);

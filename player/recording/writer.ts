@@ -4,6 +4,7 @@
  * after the user did something. So it is always a valid recording of nearly the whole session,
  * however that ends.
  */
+import { isSameList } from '../../sim/base/collections.ts';
 import type { Plan } from '../../sim/index.ts';
 import { BranchRecorder } from '../../sim/recording/branch-recorder.ts';
 import type { Cue } from '../../sim/recording/recorder.ts';
@@ -64,8 +65,8 @@ export class RecordingWriter {
 
   /** Sets what the recording must contain: a timeline, up to the last event that was shown. */
   setTarget(cues: readonly Cue[], event: number): void {
-    if (event === this.target.event && isSameList(cues, this.target.cues)) return;
-    if (!isSameList(cues, this.target.cues)) this.isUrgent = true;
+    if (event === this.target.event && isSameList(cues, this.target.cues, isSame)) return;
+    if (!isSameList(cues, this.target.cues, isSame)) this.isUrgent = true;
     this.isChanged = true;
     this.target = { cues, event };
     this.retarget(cues, { event, us: 0 });
@@ -136,10 +137,6 @@ export class RecordingWriter {
       this.problem = error instanceof Error ? error.message : String(error);
     }
   }
-}
-
-function isSameList(a: readonly Cue[], b: readonly Cue[]): boolean {
-  return a.length === b.length && a.every((cue, index) => isSame(cue, b[index]));
 }
 
 function isSame(a: Cue, b: Cue): boolean {

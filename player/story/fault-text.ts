@@ -1,5 +1,5 @@
 /** A fault as a sentence, such as "n3 and n4 crashed". Its label has the syntax of a scenario: `crash any 2`. */
-import { counted } from '../../sim/base/format.ts';
+import { counted, joinWithAnd } from '../../sim/base/format.ts';
 import type { Address } from '../../sim/index.ts';
 import type { FaultLabels } from '../playback/event-markers.ts';
 
@@ -52,7 +52,7 @@ export function describeFaults(faults: readonly FaultLabels[], nameOf: (address:
     if (kind in FATES) return describeMessages(own, FATES[kind], nameOf);
     const subjects = [...new Set(own.flatMap(({ subjects = [] }) => subjects))];
     const [one, several = one] = PHRASES[kind];
-    const who = subjects.length > MAX_NAMED ? counted(subjects.length, 'node') : joinPhrases(subjects.map(nameOf));
+    const who = subjects.length > MAX_NAMED ? counted(subjects.length, 'node') : joinWithAnd(subjects.map(nameOf));
     return (subjects.length === 1 ? one : several).replace('{}', () => who);
   });
   return [...phrases, ...faults.flatMap((each) => (hasSentence(each) ? [] : (each.named ?? each.label)))].join(
@@ -67,6 +67,3 @@ function describeMessages(faults: readonly FaultLabels[], fate: string, nameOf: 
   const what = messageKind === undefined ? 'TCP segment' : `${messageKind} message`;
   return `the ${what} from ${from} to ${to} was ${fate}`;
 }
-
-export const joinPhrases = (phrases: readonly string[]) =>
-  phrases.length < 2 ? phrases.join() : `${phrases.slice(0, -1).join(', ')} and ${phrases.at(-1)}`;

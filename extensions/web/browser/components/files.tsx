@@ -1,6 +1,6 @@
 /** The file menu, and opening a run from a chosen or dropped file. */
 
-import { type ReactNode, useCallback, useEffect, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import type { RunData } from '../../../../player/run-data.ts';
 import { copyPicture, download, savePng, saveSvg } from '../download.ts';
 import { fileName, htmlFileName } from '../format.ts';
@@ -20,7 +20,7 @@ import { Dialog } from './dialog.tsx';
 import { useDrop } from './drop.ts';
 import { DropInvitation, FileProblem } from './dropped-run.tsx';
 import { useKeys } from './keys.ts';
-import { closeMenu, Menu } from './menu.tsx';
+import { Menu, MenuItem } from './menu.tsx';
 import { useUnloadWarning } from './unload.ts';
 
 interface MenuProps {
@@ -29,17 +29,7 @@ interface MenuProps {
 }
 
 export function FileMenu({ session, page }: MenuProps) {
-  const entry = (text: string, does: () => unknown): ReactNode => (
-    <button
-      type="button"
-      onClick={({ currentTarget }) => {
-        closeMenu(currentTarget);
-        does();
-      }}
-    >
-      {text}
-    </button>
-  );
+  const entry = (text: string, does: () => unknown) => <MenuItem text={text} does={does} />;
   const name = fileName(page);
   const [{ mode }, author] = useAuthor();
   const [isBookmarking, setBookmarking] = useState(false);

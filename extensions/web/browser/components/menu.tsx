@@ -1,5 +1,5 @@
 /** A menu of the header. Escape closes it, and so does a click or the focus beside it. */
-import { type ReactNode, useEffect, useRef } from 'react';
+import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
 
 interface MenuProps {
   readonly name: ReactNode;
@@ -33,6 +33,18 @@ export function Menu({ name, label, className = '', children }: MenuProps) {
       <summary aria-label={label}>{name}</summary>
       <div>{children}</div>
     </details>
+  );
+}
+
+export function MenuItem({ text, does }: { readonly text: string; readonly does: () => unknown }) {
+  const choose = ({ currentTarget }: MouseEvent) => {
+    closeMenu(currentTarget);
+    does();
+  };
+  return (
+    <button type="button" onClick={choose}>
+      {text}
+    </button>
   );
 }
 

@@ -4,7 +4,7 @@ import gossip from '../../../../scenarios/start/gossip.yaml';
 import news from '../../../../scenarios/start/news.yaml';
 import supernode from '../../../../scenarios/start/supernode.yaml';
 import superpeer from '../../../../scenarios/start/superpeer.yaml';
-import { closeMenu, Menu } from '../components/menu.tsx';
+import { Menu, MenuItem } from '../components/menu.tsx';
 import { t } from '../language/t.ts';
 
 const STARTERS = { chord, supernode, superpeer, news, gossip };
@@ -14,16 +14,7 @@ export function StarterMenu({ onOpen }: { readonly onOpen: (file: File) => void 
   return (
     <Menu name={t('New')} className="starters">
       {files.map(({ name, text }) => (
-        <button
-          key={name}
-          type="button"
-          onClick={({ currentTarget }) => {
-            closeMenu(currentTarget);
-            onOpen(new File([text], name));
-          }}
-        >
-          {name}
-        </button>
+        <MenuItem key={name} text={name} does={() => onOpen(new File([text], name))} />
       ))}
     </Menu>
   );

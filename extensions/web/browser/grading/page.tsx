@@ -3,9 +3,7 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Assignments } from '../../../grading/assignments.ts';
 import type { FileRow, InputFile } from '../../../grading/homework/files.ts';
-import { Logo } from '../components/icon.tsx';
-import { ThemeButton } from '../components/theme.tsx';
-import { LanguageMenu } from '../language/menu.tsx';
+import { SiteHeader } from '../components/site-header.tsx';
 import { t } from '../language/t.ts';
 import { gradeClass, readAssignments } from './grade-class.ts';
 import { chosenFiles, droppedFiles } from './input-files.ts';
@@ -38,15 +36,7 @@ export function GradingPage({ siteAssignments }: { readonly siteAssignments: Ass
   };
   return (
     <>
-      <header className="top">
-        <a className="home" href="index.html">
-          <Logo />
-          Peerscope
-        </a>
-        <span className="spacer" />
-        <LanguageMenu />
-        <ThemeButton />
-      </header>
+      <SiteHeader />
       <main className="grading" aria-busy={grading.kind === 'busy'}>
         <h1>{t('Grade homework')}</h1>
         <p className="lead">{t('Grading runs in this browser. No file leaves your device.')}</p>

@@ -3,12 +3,12 @@
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { DropTarget } from '../components/dropped-run.tsx';
-import { Logo } from '../components/icon.tsx';
+import { SiteHeader } from '../components/site-header.tsx';
 import { ArrowMarkers } from '../components/stage.tsx';
-import { followTheme, ThemeButton } from '../components/theme.tsx';
+import { followTheme } from '../components/theme.tsx';
 import { siteUrl } from '../hosting.ts';
 import { drawInLanguage } from '../language/choice.ts';
-import { LanguageMenu, TranslationNote } from '../language/menu.tsx';
+import { TranslationNote } from '../language/menu.tsx';
 import { ENGLISH, language, t } from '../language/t.ts';
 import type { Contents, Gallery } from './contents.ts';
 import { GalleryPage } from './gallery.tsx';
@@ -17,19 +17,13 @@ import { StartPage } from './start-page.tsx';
 function Site({ contents }: { readonly contents: Contents | Gallery }) {
   return (
     <>
-      <header className="top">
-        <a className="home" href={siteUrl('index.html')}>
-          <Logo />
-          Peerscope
-        </a>
+      <SiteHeader>
         <nav aria-label={t('Site')}>
           <a href={siteUrl('edit.html')}>{t('Write a scenario')}</a>
           <a href={siteUrl('run.html')}>{t('Open a recording')}</a>
           <a href={siteUrl('docs/README.html')}>{t('Manual')}</a>
         </nav>
-        <LanguageMenu />
-        <ThemeButton />
-      </header>
+      </SiteHeader>
       {'course' in contents ? <StartPage {...contents} /> : <GalleryPage {...contents} />}
       <footer className="site-footer">
         <p>

@@ -1,11 +1,9 @@
 /** The page of a textbook exercise. Its URL has the exercise and all fields. */
 import { useEffect, useState } from 'react';
 import { CopyLinkButton } from '../components/copy-link.tsx';
-import { Logo } from '../components/icon.tsx';
-import { ThemeButton } from '../components/theme.tsx';
+import { SiteHeader } from '../components/site-header.tsx';
 import { download, saveSvg } from '../download.ts';
 import { siteUrl } from '../hosting.ts';
-import { LanguageMenu } from '../language/menu.tsx';
 import { t, tRun } from '../language/t.ts';
 import { encodeRun } from '../link.ts';
 import { type Answer, type Exercise, type Fields, readFields } from './exercise.ts';
@@ -30,15 +28,7 @@ export function TextbookPage() {
   }, [exercise.title]);
   return (
     <div className="textbook">
-      <header className="top">
-        <a className="home" href="index.html">
-          <Logo />
-          Peerscope
-        </a>
-        <span className="spacer" />
-        <LanguageMenu />
-        <ThemeButton />
-      </header>
+      <SiteHeader />
       <nav className="exercises" aria-label={t('Textbook exercises')}>
         {all.map(({ name, title }) => (
           <a key={name} href={`?exercise=${name}`} aria-current={name === exercise.name ? 'page' : undefined}>

@@ -1,5 +1,5 @@
 /** Opens the author's panel: a button in the header, and a menu item. */
-import { closeMenu } from '../../components/menu.tsx';
+import { MenuItem } from '../../components/menu.tsx';
 import { t } from '../../language/t.ts';
 import type { PageState } from '../../worker/page-state.ts';
 import { useAuthor } from './context.tsx';
@@ -32,16 +32,5 @@ export function AuthorButton({ page }: Props) {
 }
 
 export function AuthorMenuItem({ page }: Props) {
-  const { text, does } = useAuthorAction(page);
-  return (
-    <button
-      type="button"
-      onClick={({ currentTarget }) => {
-        closeMenu(currentTarget);
-        does();
-      }}
-    >
-      {text}
-    </button>
-  );
+  return <MenuItem {...useAuthorAction(page)} />;
 }
