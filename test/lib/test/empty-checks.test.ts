@@ -205,7 +205,12 @@ test.each([
   ],
   [/^$/, fold(({ record, before, from }) => record?.outcome?.route.hops ?? before?.successors.length ?? from)],
 ])('the reads of a memory count too: %s', async (reason, mine) => {
-  expect(await findDoubt(chord, { always: { mine } })).toMatch(reason);
+  // A join changes states.
+  const script = [
+    { at: '1s', lookup: { key: 7 } },
+    { at: '2s', join: 1 },
+  ];
+  expect(await findDoubt(chord, { script, always: { mine } })).toMatch(reason);
 });
 
 test('a check sees only moments of the real run', async () => {
