@@ -72,7 +72,7 @@ describe('libp2p', () => {
 
   test('has the right types', () => {
     const compilerOptions = {
-      lib: ['es2024'],
+      lib: ['es2024', 'es2026.collection', 'es2026.typedarrays'],
       typeRoots: [resolve('node_modules/@types')],
       incremental: false,
       tsBuildInfoFile: null,
