@@ -7,16 +7,18 @@ const folder = temporaryFolder();
 afterAll(closeTabs);
 
 /** Each frame takes longer than the worker needs for the next one. The page presses Pause during the tenth. */
-const COUNT_FRAMES = `{
+const NOTE_FRAMES = `{
   const { set } = Object.getOwnPropertyDescriptor(Worker.prototype, 'onmessage');
   let played = 0;
+  window.afterPause = [];
   Object.defineProperty(Worker.prototype, 'onmessage', {
     set(receive) {
       set.call(this, (event) => {
         receive(event);
         const { frame } = event.data.update ?? {};
-        if (frame?.playing === false && played >= 10) window.framesAfterPause ??= played - 10 + 1;
-        if (frame?.playing !== true) return;
+        if (frame === undefined) return;
+        if (played >= 10 && window.afterPause.length < 3) window.afterPause.push(frame.playing ? 'playing' : 'paused');
+        if (!frame.playing) return;
         for (const end = performance.now() + 150; performance.now() < end; );
         if (++played === 10) document.body.dispatchEvent(new KeyboardEvent('keydown', { key: ' ', bubbles: true }));
       });
@@ -29,14 +31,14 @@ it.skipIf(executablePath === undefined)(
   async () => {
     const tab = await newTab(await sharedBrowser());
     const { page } = tab;
-    await page.addInitScript(COUNT_FRAMES);
+    await page.addInitScript(NOTE_FRAMES);
     await open(tab, await writtenFromText('system: chord\nnodes: 4\nduration: 10m\n', folder));
     const devtools = await page.context().newCDPSession(page);
     await devtools.send('Emulation.setCPUThrottlingRate', { rate: 6 });
     await page.keyboard.press('Space');
-    const readCount = () => page.evaluate('window.framesAfterPause');
-    await soon(async () => expect(await readCount()).toBeDefined());
-    expect(await readCount()).toBeLessThanOrEqual(3);
+    const readFrames = () => page.evaluate<string[]>('window.afterPause');
+    await soon(async () => expect((await readFrames()).join()).toMatch(/paused|playing,playing,playing/));
+    expect(await readFrames()).toContain('paused');
   },
   120_000,
 );
