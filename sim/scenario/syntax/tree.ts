@@ -16,7 +16,12 @@ export type ValueSource = (
 export type Scalar = string | number | boolean | null;
 
 export type Tree = (
-  | { readonly kind: 'scalar'; readonly value: Scalar }
+  | {
+      readonly kind: 'scalar';
+      readonly value: Scalar;
+      /** How a number was typed, if it has another text as a number: `1E3`, `1.10`. It may be a name. */
+      readonly typed?: string;
+    }
   | { readonly kind: 'list'; readonly items: readonly Tree[] }
   | { readonly kind: 'map'; readonly entries: ReadonlyMap<string, MapEntry> }
 ) & {
@@ -36,8 +41,9 @@ export interface MapEntry {
 
 export type Path = readonly PropertyKey[];
 
-export function scalarTree(source: ValueSource, value: Scalar): Tree {
-  return { kind: 'scalar', source, value, size: 1, height: 1 };
+export function scalarTree(source: ValueSource, value: Scalar, typed?: string): Tree {
+  const tree = { kind: 'scalar', source, value, size: 1, height: 1 } as const;
+  return typed === undefined ? tree : { ...tree, typed };
 }
 
 export function listTree(source: ValueSource, items: readonly Tree[]): Tree {

@@ -49,9 +49,8 @@ export function isShortVersion(path: string, written: string): boolean {
 /** Such a word may name a process in any selector. Where a number is wanted, the schema reads it as one. */
 const PADDED = /^0\d+$/;
 
-/** Whether a number is meant as text, and would be another text as a number: `0010`, `1E3`. */
-function isText(path: Path, written: string, value: number): boolean {
-  if (written === String(value)) return false;
+/** Whether a word that would be another text as a number, such as `0010` or `1E3`, is always text here. */
+function isText(path: Path, written: string): boolean {
   const isPadded = PADDED.test(written) && path.at(-1) !== 'seed';
   return isPadded || holdsName(path) || isShortVersion(pathText(path), written);
 }
@@ -141,8 +140,10 @@ class Converter {
     }
     if (node === null) return scalarTree(source, null);
     const { value, source: written = '' } = isScalar(node) ? node : {};
-    if (typeof value === 'number' && isText([...this.above, ...path], written, value))
-      return scalarTree(source, written);
+    if (typeof value === 'number' && written !== String(value))
+      return isText([...this.above, ...path], written)
+        ? scalarTree(source, written)
+        : scalarTree(source, value, written);
     if (value === null || typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') {
       return scalarTree(source, value);
     }
