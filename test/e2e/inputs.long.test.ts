@@ -15,10 +15,11 @@ const FILES = {
   'data.yaml': 'system: chord\nnodes: 2\nduration: 1s\nnetwork: { matrix: { file: delays.csv } }\n',
   'clash.yaml': 'system: chord\nnodes: 2\nduration: 1s\nnetwork: { matrix: { file: results.csv } }\n',
   'own.yaml': 'system: own\nnodes: 1\nduration: 1s\n',
+  'tsconfig.json': '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }',
   'name.ts': "export const name = 'own';\n",
   'system.ts': `import { hosted } from 'peerscope/hosted';
     import { defineSystem } from 'peerscope/protocol';
-    import { name } from './name.ts';
+    import { name } from '@/name.ts';
     export const own = defineSystem({ name, roles: { node: hosted(new URL('./node.mjs', import.meta.url)) } });`,
   'node.mjs': "export { start as default } from './start.mjs';\n",
   'start.mjs': 'export function start() {}\n',
@@ -31,6 +32,7 @@ test.each([
   ['a data file of a study', 'study clash.yaml --vary nodes=2,3 --measure members --out .', 'results.csv'],
   ['the module of a system', 'own.yaml --systems system.ts --trace system.ts', 'system.ts'],
   ['what that module imports', 'own.yaml --systems system.ts --record name.ts', 'name.ts'],
+  ['the aliases of its imports', 'own.yaml --systems system.ts --trace tsconfig.json', 'tsconfig.json'],
   ['what hosted code imports', 'own.yaml --systems system.ts --trace start.mjs', 'start.mjs'],
 ])('%s stays as it is', async (_, line, file) => {
   const { code, out, err } = await simProcess([...line.split(' '), '--force'], undefined, '', folder);
