@@ -52,9 +52,13 @@ export function addCallouts(scene: ShownScene, translate = (text: string) => tex
   if (scene.callouts === undefined) return scene.marks;
   const { damage, changes } = rankCallouts(scene);
   const chosen = new Map([...damage, ...changes].slice(0, MAX_TO_SCALE).map((each) => [each.process, each]));
-  return scene.marks.map((node) => {
+  const results = scene.callouts.filter(({ kind }) => kind === 'misled' || kind === 'missed');
+  return scene.marks.map((given) => {
+    // The two peers of a wrong result have their labels, also if the request has never reached the true owner.
+    const result = given.callout === undefined ? results.find(({ process }) => process === given.process) : undefined;
+    const node = result === undefined ? given : bringForward(given, CALLOUT_TONES[result.kind]);
     if (node.tone === 'faded') return node;
-    const { kind, pointsTo, words = [] } = chosen.get(node.process ?? -1) ?? {};
+    const { kind, pointsTo, words = [] } = result ?? chosen.get(node.process ?? -1) ?? {};
     const keys = ` ${formatHolding(node)}`.trimEnd();
     if (kind === undefined) return keys === '' ? node : { ...node, callout: [keys, chooseHoldingTone(node)] };
     const tone = CALLOUT_TONES[kind];
@@ -62,6 +66,10 @@ export function addCallouts(scene: ShownScene, translate = (text: string) => tex
     const callout = [`${pointer} ${translate(words.at(-1) ?? '')}${keys}`, tone] as const;
     return node.weight >= INVOLVED ? { ...node, callout } : { ...node, callout, tone, note: '', weight: NOTABLE };
   });
+}
+
+function bringForward(node: ShownNode, tone: SceneTone): ShownNode {
+  return { ...node, tone, weight: Math.max(node.weight, INVOLVED) };
 }
 
 function chooseHoldingTone({ copy }: ShownNode): SceneTone {

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { arrangeScene } from '../../../player/picture/arrange.ts';
 import { addCallouts } from '../../../player/picture/callouts.ts';
@@ -25,4 +26,16 @@ it('gives the ring of the web UI words for a crash, a wrong pointer and its repa
   expect(arrange().ring).toEqual(ring);
   skipUntil(() => view().scene.links.length === 0);
   expect(listTexts()).toContainEqual(expect.stringMatching(new RegExp(`^${name}→n\\d+ fixed$`)));
+});
+
+// The scenario's own comment says: 52 had just joined, and 24 did not know it yet.
+it.each([[['!']], [['!', 'y']]])('names the true owner of a wrong lookup on a phone, after the keys %j', (keys) => {
+  const { press, skipUntil, view } = openScenario(readFileSync('scenarios/chord-come-and-go.yaml', 'utf8'));
+  for (const key of keys) {
+    press(key);
+    skipUntil(() => view().wrongResults.length > 0);
+  }
+  const { scene } = view();
+  const { texts } = arrangeScene({ ...scene, marks: addCallouts(scene) }, { ...VIEWPORT, width: 48, height: 48 });
+  expect(texts.map(({ words }) => plainText(words))).toEqual(expect.arrayContaining(['52 owns it', '68 ✗']));
 });

@@ -2,9 +2,10 @@
  * Places the faults and bookmarks above the timeline. Faults that are close share a mark. Each
  * bookmark has its own, because a click on it is the way to edit it. Both stand at their
  * time, so a fault that a bookmark would cover stands above it. All lengths are in pixels.
+ * It also chooses the failures that get a mark below the timeline.
  */
 import { t, tRun } from '../language/t.ts';
-import type { MarkerView } from '../worker/page-state.ts';
+import type { FailureView, MarkerView } from '../worker/page-state.ts';
 
 export interface Mark {
   /** One bookmark, or faults in the order of time. */
@@ -100,4 +101,21 @@ function placeLabel(text: string, { x, isRaised }: Mark, width: number) {
     ? [Math.min(start, x - ICON_REACH), Math.max(start + length, x + ICON_REACH)]
     : [start, start + length];
   return { text, left, right: right + LABEL_GAP, shift: Math.round(start + length / 2 - x) };
+}
+
+/** A request without a result counts only if nothing was wrong. */
+export function findFirstWrong(failures: readonly FailureView[]): FailureView | undefined {
+  return failures.find(({ isMissing }) => !isMissing) ?? failures[0];
+}
+
+/** Leaves out the failures that would overlap. The first wrong one always stays. */
+export function keepApart(failures: readonly FailureView[], gapUs: number): readonly FailureView[] {
+  const first = findFirstWrong(failures);
+  if (first === undefined) return [];
+  let lastUs = -Infinity;
+  return failures.filter((each) => {
+    const isFree = each === first || Math.min(each.us - lastUs, Math.abs(each.us - first.us)) >= gapUs;
+    if (isFree) lastUs = each.us;
+    return isFree;
+  });
 }

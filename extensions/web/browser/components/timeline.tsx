@@ -12,7 +12,7 @@ import { goToRow } from './events.tsx';
 import { Icon } from './icon.tsx';
 import { isPresenting } from './presenting.ts';
 import { useElementSize } from './stage.tsx';
-import { MIN_TARGET, placeMarks } from './timeline-layout.ts';
+import { findFirstWrong, keepApart, MIN_TARGET, placeMarks } from './timeline-layout.ts';
 
 interface TimelineProps {
   readonly page: PageState;
@@ -141,17 +141,10 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
   };
   const wrong = isBranch ? page.wrong : (outline?.wrong ?? []);
   const repairs = isBranch || outline === null ? page.repairs : outline.repairs;
-  // Wrong results that would overlap are left out; the first one stays.
-  const apart = <T extends { readonly us: number }>(marks: readonly T[], least: number) => {
-    let last = Number.NEGATIVE_INFINITY;
-    return marks.filter(({ us }) => {
-      const isFree = us - last >= least * durationUs;
-      if (isFree) last = us;
-      return isFree;
-    });
-  };
+  const firstWrong = findFirstWrong(wrong);
+  const apart = (share: number) => keepApart(wrong, share * durationUs);
   // Each label needs an eighth of the track.
-  const isFew = apart(wrong, 0.13).length === wrong.length;
+  const isFew = apart(0.13).length === wrong.length;
   return (
     <div className="track">
       <div className="marks">
@@ -212,14 +205,13 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
         <span className="thumb" style={{ left: share(page.nowUs) }} />
       </div>
       <div className="marks below">
-        {!isFew &&
-          apart(wrong, 0.004).map(({ us }) => <i key={us} className="wrong-tick" style={{ left: share(us) }} />)}
-        {apart(wrong, isFew ? 0 : Math.max(0.004, MIN_TARGET / trackWidth)).map((each) => (
+        {!isFew && apart(0.004).map(({ us }) => <i key={us} className="wrong-tick" style={{ left: share(us) }} />)}
+        {apart(isFew ? 0 : Math.max(0.004, MIN_TARGET / trackWidth)).map((each) => (
           <button
             key={each.us + each.text}
             type="button"
             title={formatTooltip([each])}
-            className="mark bad"
+            className={each === firstWrong ? 'mark bad first' : 'mark bad'}
             style={{ left: share(each.us) }}
             onClick={() => act(goToRow(each))}
           >

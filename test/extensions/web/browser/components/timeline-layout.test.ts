@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { placeMarks } from '../../../../../extensions/web/browser/components/timeline-layout.ts';
+import { keepApart, placeMarks } from '../../../../../extensions/web/browser/components/timeline-layout.ts';
 
 const crash = (us: number, target: string) => ({ us, kind: 'fault', action: 'crash', target, text: `crash ${target}` });
 const partition = { us: 500, kind: 'fault', action: 'partition', text: 'partition east-1, east-2 from rest for 20s' };
@@ -50,4 +50,19 @@ test('each bookmark has its own target on the track, and neither hides nor moves
         }
     }),
   );
+});
+
+test.each([
+  ['the first wrong result, and not a missing one just before it', '10? 15 20 40?', '15 40?'],
+  ['a missing result that is far enough', '5? 15 20', '5? 15'],
+  ['the first missing result, if none is wrong', '10? 15? 20?', '10? 20?'],
+])('of failures that would overlap, it keeps %s', (_, given, kept) => {
+  const failures = given
+    .split(' ')
+    .map((text) => ({ text, us: Number.parseInt(text, 10), isMissing: text.endsWith('?') }));
+  expect(
+    keepApart(failures, 10)
+      .map(({ text }) => text)
+      .join(' '),
+  ).toBe(kept);
 });

@@ -43,6 +43,16 @@ describe.skipIf(executablePath === undefined)('the figures of a lesson', () => {
     await soon(async () => expect(await copiesIn(page, 0)).toBe(3));
   });
 
+  it('keep their nodes on a short phone, beside a long text', async () => {
+    const page = await visit('lessons/06-not-noticed-yet.html?lang=pt');
+    await goTo(page, 'Passo 6');
+    await page.setViewportSize({ width: 390, height: 664 });
+    await page.locator('.figure[data-narrow=true] svg').getByText('The final is on Monday').waitFor();
+    await soon(async () => expect(await page.locator('.figure .peer').count()).toBeGreaterThan(0));
+    const { y, height } = await page.locator('.steps').boundingBox();
+    expect(y + height).toBe(664);
+  });
+
   it("make no element and no script of a stranger's texts", async () => {
     const lesson = recordingNamed(NAME);
     const note = '**a** <img src=x> [b](javascript:alert(1)) [c](https://example.org/)';
