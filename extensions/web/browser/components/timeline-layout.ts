@@ -20,6 +20,8 @@ export interface Mark {
 
 /** The smallest target for a pointer (WCAG 2.5.8). */
 export const MIN_TARGET = 24;
+/** The width of the button of the first wrong result on a phone. */
+export const FINGER_TARGET = 44;
 /** Faults within this share of the run have one mark. */
 const CLOSE_SHARE = 0.035;
 const [LETTER_WIDTH, LABEL_GAP, ICON_REACH] = [7.5, 12, 6];
@@ -108,13 +110,13 @@ export function findFirstWrong(failures: readonly FailureView[]): FailureView | 
   return failures.find(({ isMissing }) => !isMissing) ?? failures[0];
 }
 
-/** Leaves out the failures that would overlap. The first wrong one always stays. */
-export function keepApart(failures: readonly FailureView[], gapUs: number): readonly FailureView[] {
+/** Leaves out the failures that would overlap. The first wrong one always stays, and may need a wider gap. */
+export function keepApart(failures: readonly FailureView[], gapUs: number, firstGapUs = gapUs): readonly FailureView[] {
   const first = findFirstWrong(failures);
   if (first === undefined) return [];
   let lastUs = -Infinity;
   return failures.filter((each) => {
-    const isFree = each === first || Math.min(each.us - lastUs, Math.abs(each.us - first.us)) >= gapUs;
+    const isFree = each === first || (each.us - lastUs >= gapUs && Math.abs(each.us - first.us) >= firstGapUs);
     if (isFree) lastUs = each.us;
     return isFree;
   });

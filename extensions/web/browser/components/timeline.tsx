@@ -12,7 +12,7 @@ import { goToRow } from './events.tsx';
 import { Icon } from './icon.tsx';
 import { isPresenting } from './presenting.ts';
 import { useElementSize } from './stage.tsx';
-import { findFirstWrong, keepApart, MIN_TARGET, placeMarks } from './timeline-layout.ts';
+import { FINGER_TARGET, findFirstWrong, keepApart, MIN_TARGET, placeMarks } from './timeline-layout.ts';
 
 interface TimelineProps {
   readonly page: PageState;
@@ -145,6 +145,8 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
   const apart = (share: number) => keepApart(wrong, share * durationUs);
   // Each label needs an eighth of the track.
   const isFew = apart(0.13).length === wrong.length;
+  const toUs = (pixels: number) => Math.max(0.004, pixels / trackWidth) * durationUs;
+  const buttons = isFew ? wrong : keepApart(wrong, toUs(MIN_TARGET), toUs((MIN_TARGET + FINGER_TARGET) / 2));
   return (
     <div className="track">
       <div className="marks">
@@ -206,7 +208,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
       </div>
       <div className="marks below">
         {!isFew && apart(0.004).map(({ us }) => <i key={us} className="wrong-tick" style={{ left: share(us) }} />)}
-        {apart(isFew ? 0 : Math.max(0.004, MIN_TARGET / trackWidth)).map((each) => (
+        {buttons.map((each) => (
           <button
             key={each.us + each.text}
             type="button"

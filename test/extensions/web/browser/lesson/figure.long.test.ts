@@ -44,7 +44,7 @@ describe.skipIf(executablePath === undefined)('the figures of a lesson', () => {
   });
 
   it('keep their nodes on a short phone, beside a long text', async () => {
-    const page = await visit('lessons/06-not-noticed-yet.html?lang=pt');
+    const page = await visit('lessons/06-not-noticed-yet.html', { locale: 'pt-BR' });
     await goTo(page, 'Passo 6');
     await page.setViewportSize({ width: 390, height: 664 });
     await page.locator('.figure[data-narrow=true] svg').getByText('The final is on Monday').waitFor();
