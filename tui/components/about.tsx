@@ -10,8 +10,9 @@ import { Panel, type PanelProps, ScrollView } from './panel.tsx';
 export function About(props: PanelProps) {
   const { ui, view, size } = props;
   const lines = aboutLines(view.about, size.columns);
-  const omitted = ui.main === 'about' ? 0 : lines.length - size.rows;
-  if (omitted > 0)
+  const first = aboutLines(view.about, size.columns, size.rows);
+  const omitted = lines.length - first.length;
+  if (ui.main !== 'about' && omitted > 0)
     return (
       <Panel
         {...props}
@@ -19,7 +20,7 @@ export function About(props: PanelProps) {
         title="About"
         note={[muted(`${counted(omitted, 'more line')}: key `), accent(keyLabel('show about'))]}
       >
-        <ScrollView lines={aboutLines(view.about, size.columns, size.rows)} first={0} size={size} />
+        <ScrollView lines={first} first={0} size={size} />
       </Panel>
     );
   const note = view.about.parts.length === 0 ? 'the scenario has no description' : 'this scenario';

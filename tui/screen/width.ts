@@ -96,7 +96,15 @@ export function wrap(text: string, columns: number): readonly string[] {
   return wrapped.getOrInsertComputed(key, () => wrapAnsi(text, columns, { hard: true }).split('\n'));
 }
 
-/** The same in at most that many rows. If the text goes on, the last row ends with `…`. */
+/** As many of its first sentences as fit into that many rows, which may be none. */
+export function wrapSentences(text: string, columns: number, rows: number) {
+  const ends = [...text.matchAll(/(?<!\b(?:e\.g|i\.e|al|vs))[.?!]["')]?(?= +[^a-z ])|$/g)];
+  const forms = ends.map(({ index, 0: mark }) => wrap(text.slice(0, index + mark.length), columns));
+  const lines = forms.findLast(({ length }) => length <= rows) ?? [];
+  return { lines, isWhole: lines === forms.at(-1) };
+}
+
+/** Wrapped into at most that many rows. If the text goes on, the last row ends with `…`. */
 export function wrapWithin(text: string, columns: number, rows: number): readonly string[] {
   const lines = wrap(text, columns);
   if (lines.length <= rows) return lines;
