@@ -5,15 +5,15 @@ import type { SceneLayout } from './scene-layout.ts';
 export function writeFacts({ facts = [], region, form }: ShownScene, layout: SceneLayout): void {
   const { width, isTerminal } = layout.viewport;
   if (layout.ring !== null && isTerminal) return;
-  // A region has its title there.
   if (region !== undefined) {
-    layout.reserve({ x: width / 2, y: 1 }, width / 2, 1);
+    // Its title stands there. Lanes begin below their title, with the names of members.
+    if (form !== 'lanes') layout.reserve({ x: width / 2, y: 1 }, width / 2, 1);
     return;
   }
   const lines = facts.filter((words) => words.length > 0);
   const join = (gap: string) => lines.flatMap((words, index) => [index > 0 ? gap : '', ...words]);
-  // Those of a matrix only explain it, so a narrow one does without the last.
-  while (form === 'matrix' && lines.length > 1 && layout.measure({ words: join('  ') }) > width) lines.pop();
+  // A narrow picture does without the last ones.
+  while (lines.length > 1 && layout.measure({ words: join('  ') }) > width) lines.pop();
   const words = layout.measure({ words: join(' · ') }) > width ? join('  ') : join(' · ');
   if (lines.length > 0) layout.write({ words, x: 1, y: 1, align: 0 });
 }

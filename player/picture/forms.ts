@@ -55,13 +55,15 @@ function surveyMembers({ form, marks }: ShownScene) {
   return { outer: outer.length, inner: processes.length - outer.length, labelWidth, rows };
 }
 
-function fitEllipse({ form }: ShownScene, members: Members, viewport: Viewport, maxRadius: number): Ellipse {
+function fitEllipse({ form, region }: ShownScene, members: Members, viewport: Viewport, maxRadius: number): Ellipse {
   const { inner, labelWidth, rows } = members;
   const { width, height, isTerminal, minRingWidth = 0 } = viewport;
   const top = form === 'ring' && isTerminal ? 0 : 2;
   const across = Math.max(2, width / 2 - Math.min(rows === 0 ? labelWidth + 3 : 14, width / 5));
   const down = (height - top) / 2 - (isTerminal ? 2.5 : 5.5) - Math.min(2 * rows, height / 5);
-  const stretch = form === 'ring' ? { x: 1, y: 1 } : { x: isTerminal && inner > 0 ? 4 : 1.6, y: 1.3 };
+  // In a narrow region, the inner nodes need the height.
+  const tall = region !== undefined && inner > 0 ? 3 : 1.3;
+  const stretch = form === 'ring' ? { x: 1, y: 1 } : { x: isTerminal && inner > 0 ? 4 : 1.6, y: tall };
   const y = Math.max(2, Math.min(across * stretch.y, down, maxRadius));
   const x = Math.min(across, Math.max(y * stretch.x, form === 'ring' ? minRingWidth / 2 : 0));
   return { centre: { x: width / 2, y: (height + top) / 2 }, radii: { x, y } };
@@ -162,8 +164,10 @@ export function columns(scene: ShownScene, layout: SceneLayout): readonly Arrow[
   const { width, height } = layout.viewport;
   const count = nodes.reduce((limit, { at }) => Math.max(limit, at + 1), axis.length);
   const each = width / count;
+  // In a region, most headings would be cut. It has only those that fit beside each other.
+  const room = scene.region === undefined ? each + 2 : width;
   for (const { label, at } of axis)
-    layout.write({ words: clipText([[label, 'quiet']], each + 2), x: each * (at + 0.5), y: 3, align: 0.5 });
+    layout.write({ words: clipText([[label, 'quiet']], room), x: each * (at + 0.5), y: 3, align: 0.5 });
   for (let column = 0; column < count; column++) {
     const own = nodes.filter(({ at }) => at === column);
     const isList = own.length * 4 > height - 4 && own[0]?.shape === 'dot';

@@ -51,10 +51,12 @@ export function lanes(scene: ShownScene, layout: SceneLayout): readonly Arrow[] 
   return arrows.filter((arrow) => !isAcross(arrow));
 }
 
+/** Such as `12 files`, which stands above the entries. */
+const isCount = (line: RichText) => line.every((span) => typeof span !== 'string' && span[1] === 'quiet');
+
 /** Heads that differ only in their numbers show these inside. Of their lines, the counts stay. */
 function abbreviate(heads: readonly ShownNode[]): readonly ShownNode[] {
   const stems = new Set(heads.map(({ label }) => label.replace(/\d{1,2}$/, '')));
-  const isCount = (line: RichText) => line.every((span) => typeof span !== 'string' && span[1] === 'quiet');
   return heads.map((head) => ({
     ...head,
     lines: head.lines?.filter(isCount) ?? [],
@@ -138,9 +140,11 @@ function writeLines(
   const fit = (line: RichText) => (isTerminal ? [clipText(line, width)] : wrapText(line, layout.countLetters(width)));
   const wrapped = lines.slice(0, count).map(fit);
   const isWhole = lines.length <= count && wrapped.flat().length <= count;
-  // The last row counts the lines that have no room.
-  while (!isTerminal && !isWhole && wrapped.length > 0 && wrapped.flat().length + 1 > count) wrapped.pop();
-  const rest: readonly RichText[] = isTerminal || isWhole ? [] : [[[`+${lines.length - wrapped.length}`, 'quiet']]];
+  const hasEntries = () => !lines.slice(0, wrapped.length).every(isCount);
+  // The last row counts the lines that have no room, unless the head's own counts are all that is left.
+  while (!isTerminal && !isWhole && hasEntries() && wrapped.flat().length + 1 > count) wrapped.pop();
+  const isCounted = isTerminal || isWhole || (wrapped.length > 0 && !hasEntries());
+  const rest: readonly RichText[] = isCounted ? [] : [[[`${lines.length - wrapped.length} more`, 'quiet']]];
   const rows = [...wrapped.flat(), ...rest].slice(0, count);
   for (const [row, words] of rows.entries()) layout.write({ words, x, y: y + pitch * row, align });
 }

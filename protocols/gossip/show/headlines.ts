@@ -69,7 +69,8 @@ function describeSides(sides: readonly NetworkSide[], world: GossipWorld, judgeS
   const share = (part: number) =>
     `${formatNumber(part)} of their ${formatNumber(opinions.length)} lists from another side`;
   if (opinions.length === 0) return null;
-  if (count('forgotten') === opinions.length) return 'each side has forgotten the files of the other peers';
+  if (count('forgotten') === opinions.length)
+    return 'the files beyond the cut exist, but are forgotten: searches for those go wrong';
   if (count('forgotten') > 0) return `the peers have forgotten ${share(count('forgotten'))}`;
   if (count('suspected') > 0) return `the peers suspect ${share(count('suspected'))}`;
   return 'the peers still trust their lists from another side';

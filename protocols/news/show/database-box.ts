@@ -27,13 +27,16 @@ export function describeDatabase(
 ): readonly Rows[] {
   const state = world.process(address).state as DatabaseState;
   const commits = canCommit(address, world);
-  const stocks = commits ? [countItems(state.tables.news)] : describeLag(state.tables.news, judgeState.tables.news);
+  const stocks = commits
+    ? describeStock(state.tables.news, judgeState)
+    : describeLag(state.tables.news, judgeState.tables.news);
   if (isStandingBy(address, world)) return stocks.map((lag) => [lag]);
 
   const [duty, briefDuty] = describeCommits(commits);
   const summary = summarizeDatabase(address, cluster, world, judgeState);
-  const items = listItems(state, cluster, sought);
-  const flawed = commits ? items.filter(({ isMarked }) => isMarked) : [];
+  // Below "3 items behind", its items would be read as those that it lacks.
+  const items = commits ? listItems(state, cluster, sought) : [];
+  const flawed = items.filter(({ isMarked }) => isMarked);
   const shorten = (rows: Rows) => rows.map((_, omitted) => rows.slice(0, rows.length - omitted));
   return [
     ...shorten(items).flatMap((some) => (some.length < flawed.length ? [] : [[...summary, ...some]])),
@@ -47,11 +50,14 @@ export function describeDatabase(
 }
 
 /** Whether it can commit, and how many items it has or lacks. A UI without boxes writes this at its node. */
-export function summarizeDatabase(address: Address, cluster: NewsView, world: NewsWorld, { tables }: JudgeState): Rows {
+export function summarizeDatabase(address: Address, cluster: NewsView, world: NewsWorld, judgeState: JudgeState): Rows {
   const { news } = (world.process(address).state as DatabaseState).tables;
-  if (canCommit(address, world))
+  const { tables } = judgeState;
+  if (canCommit(address, world)) {
+    const [stock] = describeStock(news, judgeState);
     // A single database that works has nothing to say about its duty.
-    return cluster.databases.length === 1 ? [countItems(news)] : [describeCommits(true)[0], countItems(news)];
+    return cluster.databases.length === 1 ? [stock] : [describeCommits(true)[0], stock];
+  }
   const [lag] = describeLag(news, tables.news);
   if (isStandingBy(address, world)) return [lag];
   // Only here does the count matter: a primary that commits is ahead of the committed items just for a moment.
@@ -67,9 +73,21 @@ const isStandingBy = (address: Address, world: NewsWorld) =>
 const describeCommits = (commits: boolean): Rows =>
   commits
     ? [say('✓ can commit', 'right'), say('✓ commits', 'right')]
-    : [say('✗ cannot commit', 'wrong'), say('no commits', 'wrong')];
+    : [say('✗ cannot commit', 'wrong'), say('✗ blocked', 'wrong')];
 
 const countItems = ({ size }: Table<NewsRow>) => (size === 0 ? say('no news', 'quiet') : say(counted(size, 'item')));
+
+/** The items that a client saw acknowledged, and that the primary has lost since. */
+export const countLostItems = ({ anomalies }: JudgeState) => anomalies['lost publish']?.count ?? 0;
+
+/** One row, from long to short. After a failover, it also says whether the items have survived. */
+function describeStock(news: Table<NewsRow>, judgeState: JudgeState): Rows {
+  const [items, lost] = [counted(news.size, 'item'), countLostItems(judgeState)];
+  if (lost > 0) return [`${items}, `, ''].map((start) => say(`${start}${formatNumber(lost)} lost`, 'wrong'));
+  return judgeState.hasNewPrimary && news.size > 0
+    ? [say(`${items}, none lost`), countItems(news)]
+    : [countItems(news)];
+}
 
 /** How many of the committed items a database lacks: one row, from long to short. */
 function describeLag(own: Table<NewsRow>, committed: Table<NewsRow>): Rows {

@@ -3,6 +3,7 @@ import type { Headlines, NetworkSide, Violation } from '../../../sim/protocol.ts
 import { canCommit } from '../judge/stalls.ts';
 import type { JudgeState } from '../judge/state.ts';
 import type { NewsTypes, NewsWorld } from '../types.ts';
+import { countLostItems } from './database-box.ts';
 
 export const headlines: Headlines<NewsTypes, JudgeState> = {
   properties: {
@@ -46,17 +47,20 @@ function describeSplitBrain(_violation: Violation, _world: NewsWorld, { anomalie
     : 'the new primary lacks a committed transaction';
 }
 
-function describeSides(sides: readonly NetworkSide[], world: NewsWorld): string {
+function describeSides(sides: readonly NetworkSide[], world: NewsWorld, judgeState: JudgeState): string {
   const primaries = sides.flatMap(({ name: side, members }) =>
     members.flatMap((address) => {
-      const { state } = world.process(address);
-      return state.role === 'database' && state.duty === 'primary' ? { side, commits: canCommit(address, world) } : [];
+      const { name, status, state } = world.process(address);
+      if (state.role !== 'database' || state.duty !== 'primary') return [];
+      return { name, side, isUp: status === 'up', commits: canCommit(address, world) };
     }),
   );
   const writers = primaries.filter(({ commits }) => commits);
   if (primaries.length === 0) return 'no side has a primary database';
-  if (writers.length === 0) return 'no database can commit';
   if (writers.length > 1) return 'two databases act as the primary, and both commit';
-  const only = `only the database on ${writers[0].side} can commit`;
-  return primaries.length === 1 ? only : `${only}; the old primary cannot`;
+  const data = countLostItems(judgeState) === 0 ? 'No acknowledged item is lost' : 'Acknowledged items are lost';
+  if (writers.length === 1) return `only ${writers[0].name}, on ${writers[0].side}, can commit. ${data}`;
+  // A primary that runs can only be waiting for its standby.
+  const isWaiting = primaries.length === 1 && primaries[0].isUp;
+  return `${isWaiting ? 'the primary cannot commit without its standby' : 'no database can commit'}. ${data}`;
 }

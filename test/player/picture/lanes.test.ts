@@ -52,5 +52,5 @@ it.each([40, 52, 64])('a lane of height %i in the web UI counts the files of its
   const text = arrangeScene(sceneWith({ form: 'lanes', marks }), viewport)
     .texts.map(({ words }) => plainText(words))
     .join();
-  expect((text.match(/file-/g)?.length ?? 0) + Number(/\+(\d+)/.exec(text)?.[1])).toBe(30);
+  expect((text.match(/file-/g)?.length ?? 0) + Number(/(\d+) more/.exec(text)?.[1])).toBe(30);
 });

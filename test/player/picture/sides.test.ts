@@ -68,8 +68,13 @@ describe('a ring', () => {
     expect(picture).not.toContain('asks');
   });
 
-  test('keeps its finger tables on a small screen', () => {
-    expect(open(ring(), '60s').screen()).toMatch(/Side A.*▒ Side B.*Finger tables/);
+  test('keeps its finger tables on a wide screen, and on a small one has those of the selected peer', () => {
+    expect(open(ring(), '60s', MIDDLE).screen()).toMatch(/Finger tables.*Side A.*▒ Side B/s);
+    const { screen, select } = open(ring(), '60s');
+    expect(screen()).not.toContain('Finger');
+    select('16');
+    expect(screen()).toMatch(/Side A.*▒ Side B.*48 .*2/s);
+    expect(screen()).toMatch(/finger/i);
   });
 
   test('has the version of each side in its table of files', () => {
@@ -148,5 +153,37 @@ test('a side with little room says in words how many of its requests had no resu
       script: [{ at: 10s, read: { node: user1, area: sport } }, { at: 20s, read: { node: user2, area: sport } }] }`,
     '90s',
   );
-  expect(screen()).toMatch(/Side A +1 of 1 no result +▒ Side B +1 correct/);
+  expect(screen()).toMatch(/Side A +1 no result +▒ Side B +1 correct/);
+});
+
+test('the scores of all sides have the same form', () => {
+  const lookups = ['2', '9'].map((node) => `{ at: 50s, lookup: { node: '${node}', key: 1 } }`);
+  // Key 1 belongs to 2, which is on side A.
+  const { regions } = open(ring(`script: [${lookups}]`), '60s').view().scene.split;
+  const [a, b] = regions.map(({ titles }) => titles.map(plainText));
+  const named = a.flatMap((title, index) => (title.startsWith('Side') ? [[title, b[index]]] : []));
+  expect(named.at(-1)).toEqual(['Side A  1 correct', 'Side B  1 wrong']);
+});
+
+test('each side of a matrix has its latest request, and says why that was wrong', () => {
+  const { screen } = open(
+    `{ system: gossip, duration: 1m, participants: { a: { files: [x] }, b: {}, c: {}, d: {}, e: {} },
+      config: { t1: 1s, t2: 1s, t3: 1s, expiry: 10s }, faults: { at: 5s, partition: [[a], rest] },
+      script: [{ at: 30s, whoHas: { node: a, file: x } }, { at: 31s, whoHas: { node: b, file: x } }] }`,
+    '50s',
+  );
+  expect(screen()).toMatch(/Side A {2}1 correct {2}last: ✓ who has x\? → a/);
+  expect(screen()).toMatch(/Side B {2}0 correct, 1 wrong {2}last: ✗ leaves out peers that have x: a/);
+});
+
+test('news says when its primary has lost acknowledged items', () => {
+  const { screen } = open(
+    `{ system: news, variant: hardened, nodes: 2, duration: 1m, config: { areas: [sport] },
+      script: [{ at: 2s, publish: { node: user1, area: sport, text: goal } }],
+      faults: [{ at: 1s, disk: { nodes: database, writes: lost } }, { at: 5s, crash: { nodes: database, restart: after 1s } },
+        { at: 9s, partition: [[user1], rest] }] }`,
+    '20s',
+  );
+  expect(screen()).toMatch(/Acknowledged items are lost/);
+  expect(screen()).toContain('1 lost');
 });

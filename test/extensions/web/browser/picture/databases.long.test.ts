@@ -25,8 +25,11 @@ test.skipIf(executablePath === undefined)(
     const file = await writtenFromText(SPLIT, folder);
     for (const [url, texts] of [
       ['#0:04', ['✓ can commit', '2 items', 'has all 2 items']],
-      ['?lang=en#0:40', ['✓ can commit', '5 items', '✗ cannot commit', '3 items behind']],
-      ['?lang=es#0:40', ['✓ puede confirmar', '5 noticias', '✗ no puede confirmar', '3 noticias de retraso']],
+      ['?lang=en#0:40', ['✓ can commit', '5 items, none lost', '✗ cannot commit', '3 items behind']],
+      [
+        '?lang=es#0:40',
+        ['✓ puede confirmar', '5 noticias, ninguna perdida', '✗ no puede confirmar', '3 noticias de retraso'],
+      ],
     ]) {
       await open(tab, file, url);
       await tab.page.locator('#picture').getByText(texts[0]).waitFor();
