@@ -1,9 +1,10 @@
 /** Draws the arrows of the followed request, and places their texts. */
 import type { Arrow } from '../../sim/index.ts';
 import { crossesBox } from './collisions.ts';
+import { along, type Curve, distance, subcurve } from './geometry.ts';
 import { isBlocked } from './partitions.ts';
 import type { ShownScene } from './scene.ts';
-import { along, type Curve, distance, type PlacedText, type SceneLayout, subcurve } from './scene-layout.ts';
+import type { PlacedText, SceneLayout } from './scene-layout.ts';
 
 /** With more curves, an arrow has only its number. */
 const MAX_CURVES_WITH_WORDS = 12;

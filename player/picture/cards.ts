@@ -3,10 +3,11 @@
  * its card, and the current message is an arc above them.
  */
 import type { Arrow, RichText } from '../../sim/index.ts';
+import { along, heading, type Point, straight, subcurve } from './geometry.ts';
 import type { PictureWords } from './index-tables.ts';
 import { clipText, plainText, wrapText } from './legend.ts';
 import type { ShownScene } from './scene.ts';
-import { along, heading, type Point, type SceneLayout, straight, subcurve, type Viewport } from './scene-layout.ts';
+import type { SceneLayout, Viewport } from './scene-layout.ts';
 import type { ShownBox } from './scene-parts.ts';
 
 /** The minimum width of a card grows with their number: each then has more rows, and fewer can wrap. */

@@ -1,5 +1,5 @@
 /** Where curves meet rectangles: labels avoid lines, and lines have gaps where they cannot. */
-import { along, type Box, type Curve, distance, type Point, subcurve } from './scene-layout.ts';
+import { along, type Box, type Curve, distance, type Point, subcurve } from './geometry.ts';
 
 /** A part of a curve, as two shares of it. */
 type Range = readonly [from: number, to: number];

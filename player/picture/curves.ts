@@ -1,7 +1,8 @@
 /** A chart of several curves inside the picture, so that an exported picture has it too. */
 import { formatDuration } from '../../sim/base/time.ts';
 import type { SceneCurves } from '../../sim/index.ts';
-import { type Box, type SceneLayout, straight } from './scene-layout.ts';
+import { type Box, straight } from './geometry.ts';
+import type { SceneLayout } from './scene-layout.ts';
 
 /** The areas of the nodes and of the chart: one above the other, or side by side if it is flat. */
 export function splitForCurves(

@@ -6,7 +6,7 @@
 // @ts-expect-error: the package has no types.
 import { forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
 import { boundingBox } from './collisions.ts';
-import { heading, type Point } from './scene-layout.ts';
+import { heading, type Point } from './geometry.ts';
 
 /** The indexes of two nodes, the smaller one first. */
 export type Edge = readonly [number, number];

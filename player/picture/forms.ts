@@ -1,18 +1,9 @@
 /** The forms of a scene (circle, columns, plot), and where each one places the nodes. */
 import type { Arrow } from '../../sim/index.ts';
+import { along, between, distance, heading, type Point, pointOnRing, straight } from './geometry.ts';
 import { clipText } from './legend.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
-import {
-  along,
-  between,
-  distance,
-  heading,
-  type Point,
-  pointOnRing,
-  type SceneLayout,
-  straight,
-  type Viewport,
-} from './scene-layout.ts';
+import type { SceneLayout, Viewport } from './scene-layout.ts';
 import { INVOLVED } from './weight.ts';
 
 const [UP, RIGHT, DOWN, LEFT] = [0, 0.25, 0.5, 0.75].map(heading);

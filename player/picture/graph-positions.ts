@@ -1,6 +1,7 @@
 /** Fits the shape of a graph into an area of the picture. */
+
+import { type Box, distance, heading, type Point } from './geometry.ts';
 import type { GraphShape } from './graph-shapes.ts';
-import { type Box, distance, heading, type Point } from './scene-layout.ts';
 
 export interface Position extends Point {
   /** The direction to its label. */

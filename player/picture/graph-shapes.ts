@@ -6,7 +6,7 @@
 import { hierarchy, tree } from 'd3-hierarchy';
 import { indices } from '../../sim/base/collections.ts';
 import { type Edge, layOutByForces, normalize } from './force-layout.ts';
-import type { Point } from './scene-layout.ts';
+import type { Point } from './geometry.ts';
 
 /** `points` are by index, with both coordinates from 0 to 1. */
 export type GraphShape =

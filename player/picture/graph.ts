@@ -5,23 +5,12 @@
 import type { Address, Arrow, SceneLink, SceneSet } from '../../sim/index.ts';
 import { drawCurves, splitForCurves } from './curves.ts';
 import type { Edge } from './force-layout.ts';
+import { type Box, between, type Curve, distance, heading, type Point, subcurve } from './geometry.ts';
 import { fitShape, isOnCircle, type Position } from './graph-positions.ts';
 import { findShape } from './graph-shapes.ts';
 import { isRoster, placeRoster } from './roster.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
-import {
-  type Box,
-  between,
-  type Curve,
-  distance,
-  heading,
-  type PlacedNode,
-  type Point,
-  type SceneLayout,
-  type Stroke,
-  subcurve,
-  type Viewport,
-} from './scene-layout.ts';
+import type { PlacedNode, SceneLayout, Stroke, Viewport } from './scene-layout.ts';
 import { INVOLVED, ORDINARY } from './weight.ts';
 
 /** With more nodes, those on the route of a request get no label of their own. */

@@ -5,9 +5,10 @@
 
 import { maxOf } from '../../sim/base/collections.ts';
 import type { RichText, SceneGridCell } from '../../sim/index.ts';
+import type { Box } from './geometry.ts';
 import { clipText, plainText } from './legend.ts';
 import type { ShownGrid, ShownGridRow, ShownScene } from './scene.ts';
-import type { Box, SceneLayout, Viewport } from './scene-layout.ts';
+import type { SceneLayout, Viewport } from './scene-layout.ts';
 
 /** In layout units. A terminal has brackets around a cell, and a column between two. */
 const SIZES = {

@@ -5,10 +5,11 @@
  */
 import type { SceneIndex, SceneTable, SceneTableRow } from '../../sim/index.ts';
 import { clipSegment, distanceToBox, nearestPoint, overlaps, widen } from './collisions.ts';
+import { type Box, distance, type Point } from './geometry.ts';
 import { plainText } from './legend.ts';
 import { boxAround } from './ring-tables.ts';
 import type { ShownScene } from './scene.ts';
-import { type Box, distance, type PlacedNode, type PlacedTable, type Point, type SceneLayout } from './scene-layout.ts';
+import type { PlacedNode, PlacedTable, SceneLayout } from './scene-layout.ts';
 
 const [MAX_INDEXES, MAX_NODES, MAX_ROWS] = [5, 20, 4];
 const FONT_SCALE = 0.85;

@@ -10,13 +10,11 @@ import {
   type Curve,
   distance,
   heading,
-  type PlacedNode,
-  type PlacedText,
   type Point,
   type Ring,
-  type SceneLayout,
   straight,
-} from './scene-layout.ts';
+} from './geometry.ts';
+import type { PlacedNode, PlacedText, SceneLayout } from './scene-layout.ts';
 import { CHOSEN, INVOLVED } from './weight.ts';
 
 const AROUND = [0.25, 0.75, 0.5, 0, 0.125, 0.375, 0.625, 0.875].map(heading);

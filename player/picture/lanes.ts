@@ -1,10 +1,11 @@
 /** The form `lanes`: heads side by side, each with its members, and their messages as rows. */
 import type { Address, Arrow, RichText, Scene } from '../../sim/index.ts';
 import { placeBlock } from './forms.ts';
+import { heading, type Point, straight } from './geometry.ts';
 import { clipText, wrapText } from './legend.ts';
 import { isBlocked } from './partitions.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
-import { heading, type Point, type SceneLayout, straight } from './scene-layout.ts';
+import type { SceneLayout } from './scene-layout.ts';
 import { CHOSEN, INVOLVED, UNUSUAL } from './weight.ts';
 
 const MAX_ROW_HEIGHT = 7;

@@ -1,6 +1,7 @@
 /** Draws the links of a scene: a line between two nodes, or a loop from a node to itself. */
 import type { SceneLink } from '../../sim/index.ts';
-import type { Curve, PlacedNode, Point, SceneLayout } from './scene-layout.ts';
+import type { Curve, Point } from './geometry.ts';
+import type { PlacedNode, SceneLayout } from './scene-layout.ts';
 
 const [MIN_LOOP_RADIUS, MAX_LOOP_RADIUS] = [1.5, 3.5];
 const ARCS_IN_LOOP = 4;

@@ -2,8 +2,9 @@
 import { stallText } from '../../sim/steps/text.ts';
 import type { Flight } from '../view/view-model.ts';
 import { distanceToBox, overlaps, widen } from './collisions.ts';
+import { along, type Box, distance, type Point } from './geometry.ts';
 import type { ShownMessage, ShownScene } from './scene.ts';
-import { along, type Box, distance, type PlacedText, type Point, type SceneLayout } from './scene-layout.ts';
+import type { PlacedText, SceneLayout } from './scene-layout.ts';
 
 export interface PlacedFlight extends Point {
   readonly flight: Flight;

@@ -6,17 +6,9 @@
 import type { Arrow, SceneTable } from '../../sim/index.ts';
 import { clipSegment, distanceToBox, nearestPoint } from './collisions.ts';
 import { circle } from './forms.ts';
+import { type Box, between, distance, heading, type Point, straight } from './geometry.ts';
 import type { ShownScene } from './scene.ts';
-import {
-  type Box,
-  between,
-  distance,
-  heading,
-  type PlacedTable,
-  type Point,
-  type SceneLayout,
-  straight,
-} from './scene-layout.ts';
+import type { PlacedTable, SceneLayout } from './scene-layout.ts';
 import { CHOSEN } from './weight.ts';
 
 type TableSize = Omit<PlacedTable, keyof Point | 'table' | 'label'>;

@@ -1,18 +1,10 @@
 /** For the web UI: the words of the steps in flight, and the names that a reader of the steps looks for. */
 import { distanceToBox, overlaps, widen } from './collisions.ts';
+import { along, type Box, type Curve, distance, type Point, straight } from './geometry.ts';
 import { clipText } from './legend.ts';
 import type { PlacedFlight } from './messages.ts';
 import type { ShownNode, ShownScene } from './scene.ts';
-import {
-  along,
-  type Box,
-  type Curve,
-  distance,
-  type PlacedText,
-  type Point,
-  type SceneLayout,
-  straight,
-} from './scene-layout.ts';
+import type { PlacedText, SceneLayout } from './scene-layout.ts';
 import type { ShownStep } from './steps.ts';
 import { INVOLVED } from './weight.ts';
 

@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { arrangeScene } from '../../../player/picture/arrange.ts';
+import { distance } from '../../../player/picture/geometry.ts';
 import { findShape } from '../../../player/picture/graph-shapes.ts';
-import { distance } from '../../../player/picture/scene-layout.ts';
 import { isLong } from '../../support/long.ts';
 import { fc, test as property } from '../../support/property.ts';
 import { arrowWith, markWith, sceneWith, times } from '../fixtures.ts';

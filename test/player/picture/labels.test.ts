@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { arrangeScene } from '../../../player/picture/arrange.ts';
 import { crossesLine } from '../../../player/picture/collisions.ts';
+import { distance } from '../../../player/picture/geometry.ts';
 import { plainText } from '../../../player/picture/legend.ts';
-import { distance } from '../../../player/picture/scene-layout.ts';
 import { arrowWith, markWith, sceneWith } from '../fixtures.ts';
 
 /** The ring of an explanation: three members and a key within three percent of a turn. */

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { arrangeScene } from '../../../player/picture/arrange.ts';
-import { along, distance } from '../../../player/picture/scene-layout.ts';
+import { along, distance } from '../../../player/picture/geometry.ts';
 import type { SceneLink } from '../../../sim/index.ts';
 import { arrangePicture } from '../../../tui/picture/picture.ts';
 import { loadText, SYSTEMS } from '../../support/load-text.ts';

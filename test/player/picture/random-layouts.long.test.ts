@@ -3,16 +3,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arrangeScene } from '../../../player/picture/arrange.ts';
+import { along, distance, type Point } from '../../../player/picture/geometry.ts';
 import { plainText } from '../../../player/picture/legend.ts';
 import type { ShownScene } from '../../../player/picture/scene.ts';
-import {
-  along,
-  distance,
-  type PlacedText,
-  type Point,
-  type SceneLayout,
-  type Viewport,
-} from '../../../player/picture/scene-layout.ts';
+import type { PlacedText, SceneLayout, Viewport } from '../../../player/picture/scene-layout.ts';
 import { isFull } from '../../support/long.ts';
 import { times } from '../fixtures.ts';
 import { anyScene } from './random-scenes.ts';

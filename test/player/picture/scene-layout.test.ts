@@ -1,17 +1,8 @@
 /** The layout of a picture: places, sizes, and texts that cover nothing. */
 import { describe, expect, it, test } from 'vitest';
+import { along, between, type Curve, distance, heading, straight, subcurve } from '../../../player/picture/geometry.ts';
 import type { ShownNode } from '../../../player/picture/scene.ts';
-import {
-  along,
-  between,
-  type Curve,
-  distance,
-  heading,
-  type PlacedText,
-  SceneLayout,
-  straight,
-  subcurve,
-} from '../../../player/picture/scene-layout.ts';
+import { type PlacedText, SceneLayout } from '../../../player/picture/scene-layout.ts';
 import { markWith } from '../fixtures.ts';
 
 const createLayout = (isTerminal: boolean) =>

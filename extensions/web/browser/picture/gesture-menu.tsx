@@ -1,7 +1,7 @@
 /** The menu that a click on the picture opens: at an identifier of the ring, or at a process. */
 import { type CSSProperties, useEffect, useEffectEvent, useRef } from 'react';
 import type { SessionAction } from '../../../../player/action.ts';
-import type { Point } from '../../../../player/picture/scene-layout.ts';
+import type { Point } from '../../../../player/picture/geometry.ts';
 import { crash, HEAL, isolate, isPartitioned, leave, restart } from '../../../../player/view/what-if-menu.ts';
 import { capitalize } from '../../../../sim/base/format.ts';
 import type { Action } from '../../../../sim/index.ts';

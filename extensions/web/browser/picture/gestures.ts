@@ -3,7 +3,7 @@
  * is a click, and in a zoomed picture every drag pans.
  */
 import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
-import { distance, type Point } from '../../../../player/picture/scene-layout.ts';
+import { distance, type Point } from '../../../../player/picture/geometry.ts';
 import type { Peer } from '../../../../player/view/view-model.ts';
 import { crash, cutLink } from '../../../../player/view/what-if-menu.ts';
 import type { Act } from '../remote.ts';

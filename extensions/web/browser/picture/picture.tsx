@@ -1,8 +1,9 @@
 /** Renders a scene's layout as SVG. */
 
 import type { CloseUp } from '../../../../player/picture/close-up.ts';
+import { heading, type Point } from '../../../../player/picture/geometry.ts';
 import { isRoster } from '../../../../player/picture/roster.ts';
-import { heading, type PlacedNode, type PlacedRing, type Point } from '../../../../player/picture/scene-layout.ts';
+import type { PlacedNode, PlacedRing } from '../../../../player/picture/scene-layout.ts';
 import { INVOLVED } from '../../../../player/picture/weight.ts';
 import { tRun } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';

@@ -1,6 +1,6 @@
 /** Hit testing: the identifier or the link at a point of the picture. */
 
-import { along, type Curve, distance, heading, type Point } from '../../../../player/picture/scene-layout.ts';
+import { along, type Curve, distance, heading, type Point } from '../../../../player/picture/geometry.ts';
 import type { Peer } from '../../../../player/view/view-model.ts';
 import type { PageState } from '../worker/page-state.ts';
 import type { PictureView } from './viewport.ts';

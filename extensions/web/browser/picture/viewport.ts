@@ -2,10 +2,11 @@
 import { arrangeScene } from '../../../../player/picture/arrange.ts';
 import { addCallouts, keepPointers } from '../../../../player/picture/callouts.ts';
 import { crossesBox } from '../../../../player/picture/collisions.ts';
+import type { Point } from '../../../../player/picture/geometry.ts';
 import { simplifyIfLow } from '../../../../player/picture/grid.ts';
 import type { PictureWords } from '../../../../player/picture/index-tables.ts';
 import type { ShownScene } from '../../../../player/picture/scene.ts';
-import type { PlacedText, Point, SceneLayout } from '../../../../player/picture/scene-layout.ts';
+import type { PlacedText, SceneLayout } from '../../../../player/picture/scene-layout.ts';
 import { nameActors } from '../../../../player/picture/step-labels.ts';
 import { CHOSEN } from '../../../../player/picture/weight.ts';
 import type { Arrow, RichText } from '../../../../sim/index.ts';
