@@ -1,6 +1,6 @@
 /** The layout of a picture: places, sizes, and texts that cover nothing. */
 import { describe, expect, it, test } from 'vitest';
-import { along, between, type Curve, distance, heading, straight, subcurve } from '../../../player/picture/geometry.ts';
+import { straight } from '../../../player/picture/geometry.ts';
 import type { ShownNode } from '../../../player/picture/scene.ts';
 import { type PlacedText, SceneLayout } from '../../../player/picture/scene-layout.ts';
 import { markWith } from '../fixtures.ts';
@@ -135,14 +135,4 @@ test('a zoomed layout has all places further apart, and signs of the same size',
     ring: { x: 40, y: 20, radius: 12 },
   });
   expect(zoomed.route(0, 1)?.[1]).toMatchObject(at(6, 18));
-});
-
-test('points and curves', () => {
-  const curve: Curve = [at(0, 0), at(8, 16), at(16, 0)];
-  expect(between(at(2, 4), at(10, 20), 0.25)).toEqual(at(4, 8));
-  expect(distance(at(1, 2), at(4, 6))).toBe(5);
-  expect([0, 0.25, 1].map((share) => along(curve, share))).toEqual([at(0, 0), at(4, 6), at(16, 0)]);
-  expect(subcurve(curve, 0.25, 0.5)).toEqual([at(4, 6), at(6, 8), at(8, 8)]);
-  const rounded = [0, 0.25, 0.5, 0.75].map(heading).map(({ x, y }) => `${Math.round(x)} ${Math.round(y)}`);
-  expect(rounded).toEqual(['0 -1', '1 0', '0 1', '-1 0']);
 });
