@@ -4,6 +4,9 @@ import type { SceneCurves } from '../../sim/index.ts';
 import { type Box, straight } from './geometry.ts';
 import type { SceneLayout } from './scene-layout.ts';
 
+/** In a narrower area, the axis and the zoom buttons would leave no room for the curves. */
+const MIN_WEB_WIDTH_FOR_BOTH = 60;
+
 /** The areas of the nodes and of the chart: one above the other, or side by side if it is flat. */
 export function splitForCurves(
   whole: Box,
@@ -13,6 +16,7 @@ export function splitForCurves(
   const [width, height] = [whole.right - whole.left, whole.bottom - whole.top];
   if (height < 20) return [whole, null];
   if (width > 2 * height || (!isTerminal && width > 1.4 * height)) {
+    if (!isTerminal && width < MIN_WEB_WIDTH_FOR_BOTH) return [whole, null];
     const x = Math.round(whole.left + 0.6 * width);
     return [
       { ...whole, right: x - 1 },

@@ -1,3 +1,4 @@
+import type { RichText } from '../../sim/index.ts';
 import type { ShownScene } from './scene.ts';
 import type { SceneLayout } from './scene-layout.ts';
 
@@ -12,8 +13,10 @@ export function writeFacts({ facts = [], region, form }: ShownScene, layout: Sce
   }
   const lines = facts.filter((words) => words.length > 0);
   const join = (gap: string) => lines.flatMap((words, index) => [index > 0 ? gap : '', ...words]);
-  // A narrow picture does without the last ones.
-  while (lines.length > 1 && layout.measure({ words: join('  ') }) > width) lines.pop();
+  // A narrow picture does without the last ones, but keeps bad news longest.
+  const isHarmless = (words: RichText) => words.every((span) => typeof span === 'string' || span[1] !== 'wrong');
+  while (lines.length > 1 && layout.measure({ words: join('  ') }) > width)
+    lines.splice(lines.findLastIndex(isHarmless), 1);
   const words = layout.measure({ words: join(' · ') }) > width ? join('  ') : join(' · ');
   if (lines.length > 0) layout.write({ words, x: 1, y: 1, align: 0 });
 }

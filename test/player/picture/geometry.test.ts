@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { along, between, type Curve, distance, subcurve } from '../../../player/picture/geometry.ts';
+import { along, between, type Curve, distance, heading, subcurve } from '../../../player/picture/geometry.ts';
+
+const at = (x: number, y: number) => ({ x, y });
 
 test('points and curves', () => {
   const curve: Curve = [at(0, 0), at(8, 16), at(16, 0)];

@@ -187,3 +187,12 @@ test('news says when its primary has lost acknowledged items', () => {
   expect(screen()).toMatch(/Acknowledged items are lost/);
   expect(screen()).toContain('1 lost');
 });
+
+test('the legend of news names the ends of the lost message that is drawn', () => {
+  const { screen } = open(
+    `{ system: news, variant: hardened, nodes: 2, duration: 1m, config: { areas: [sport], agents: 1, standby: true },
+      faults: { at: 5s, partition: [[user1], rest] }, workload: { read: { every: 2s, by: user1, area: sport } } }`,
+    '40s',
+  );
+  expect(screen()).toMatch(/×▒.*× lost: user1 → agent/s);
+});
