@@ -81,17 +81,13 @@ export class Endpoint {
   private readonly warned = new Set<string>();
   private readonly options: EndpointOptions;
   /** Input waits until there is a receiver: processes that start together do not all start at once. */
-  private readonly receiver: Promise<Receiver>;
-  private setReceiver!: (receiver: Receiver) => void;
+  private readonly receiver = Promise.withResolvers<Receiver>();
   private server: Server | null = null;
   /** The first one is the process's own, the second that of the multicast group. */
   private sockets: Socket[] = [];
 
   constructor(options: EndpointOptions) {
     this.options = options;
-    this.receiver = new Promise((resolve) => {
-      this.setReceiver = resolve;
-    });
   }
 
   /** @param own with port 0, the system chooses one. @returns the port. @throws Error for people. */
@@ -132,7 +128,7 @@ export class Endpoint {
   }
 
   deliverTo(receiver: Receiver): void {
-    this.setReceiver(receiver);
+    this.receiver.resolve(receiver);
   }
 
   close(): void {
@@ -257,7 +253,7 @@ export class Endpoint {
   // --- Receiving ---
 
   private async onDatagram(text: string, sender: RemoteInfo): Promise<void> {
-    const receiver = await this.receiver;
+    const receiver = await this.receiver.promise;
     const envelope = this.unwrap(parseJson(text)) ?? this.decodeText(text, sender);
     if (envelope === null) this.dropped.malformed++;
     else {
@@ -269,7 +265,7 @@ export class Endpoint {
   private async respond(request: IncomingMessage, closed: AbortSignal): Promise<JsonResponse> {
     const { serveClient, network, self } = this.options;
     await this.admit(request);
-    const receiver = await this.receiver;
+    const receiver = await this.receiver.promise;
     if (request.url !== PEER_PATH || request.method !== 'POST') {
       if (serveClient === undefined) throw new HttpError(404, 'this process has no routes for clients');
       return serveClient(request, closed);
@@ -285,7 +281,7 @@ export class Endpoint {
     await this.admit(request);
     const sender = parseJson(decodeComponent(String(request.headers[SENDER_HEADER])));
     if (!this.isMember(sender)) throw new HttpError(400, 'this is no process of this network');
-    (await this.receiver).onConnection(sender.from, accept);
+    (await this.receiver.promise).onConnection(sender.from, accept);
   }
 
   private async admit({ headers, socket }: IncomingMessage): Promise<void> {

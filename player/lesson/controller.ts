@@ -40,7 +40,8 @@ export class LessonController {
   private readonly guide: Guide | null = null;
   /** Null without a lesson. */
   private readonly figures: Figures | null = null;
-  private stopAttempt = () => {};
+  /** Stops the attempt that is running, if there is one. */
+  cancelAttempt = () => {};
 
   constructor(context: SessionContext, act: (action: SessionAction) => void, open: OpenSession) {
     this.context = context;
@@ -109,10 +110,6 @@ export class LessonController {
     this.guide?.detach();
   }
 
-  cancelAttempt(): void {
-    this.stopAttempt();
-  }
-
   private onArrival({ text: { panel = null } }: Bookmark): void {
     const { context, progress } = this;
     if (progress === null) return;
@@ -126,7 +123,7 @@ export class LessonController {
   private attemptExercise({ lesson: { exercise }, state }: LessonProgress): void {
     if (exercise === null) return;
     const { plan, clock, fail } = this.context.options;
-    this.stopAttempt = startAttempt(runAttempt(exercise, state.values, plan.system), {
+    this.cancelAttempt = startAttempt(runAttempt(exercise, state.values, plan.system), {
       clock,
       fail,
       onProgress: (trying) => {

@@ -9,11 +9,7 @@ export const FATES = { sent: 'in flight', arrived: 'arrived', lost: 'lost' };
 
 /** The copies of a message share a row if they have the same result, and so do equal steps in a row. */
 export function groupSteps(steps: readonly ShownStep[]): readonly (readonly ShownStep[])[] {
-  const groups = new Map<string, ShownStep[]>();
-  for (const step of steps) {
-    const key = `${step.number} ${step.words[0]} ${step.fate} ${step.result}`;
-    groups.set(key, [...(groups.get(key) ?? []), step]);
-  }
+  const groups = Map.groupBy(steps, ({ number, words, fate, result }) => `${number} ${words[0]} ${fate} ${result}`);
   const rows: ShownStep[][] = [];
   let lastKey = '';
   for (const group of [...groups.values()].sort(([a], [b]) => a.number - b.number)) {

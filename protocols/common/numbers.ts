@@ -1,9 +1,7 @@
 /** Sums and shares for metrics. */
 
 export function sum<T>(items: readonly T[], size: (item: T) => number): number {
-  let total = 0;
-  for (const item of items) total += size(item);
-  return total;
+  return items.reduce((total, item) => total + size(item), 0);
 }
 
 /** NaN if there is nothing to divide by: the metric then has no value. */

@@ -8,6 +8,7 @@ import { createLesson } from '../../player/lesson/lesson.ts';
 import { plainText } from '../../player/picture/legend.ts';
 import { Session } from '../../player/session.ts';
 import { systems } from '../../protocols/registry.ts';
+import { leavesOf } from '../../sim/base/collections.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { formatProblems, loadScenario } from '../../sim/scenario/load.ts';
 
@@ -15,9 +16,11 @@ export function leftInPictures(recording: string, { run, verdicts }: Translation
   const { frames, config } = playRun(recording);
   // Names of processes, files and areas stand in the scenario, or in the defaults of its config.
   const { title: _, expect: __, ...scenario } = parse(parse(recording).scenario);
-  const names = new Set(
-    [...valuesOf([scenario, config]), ...frames.flatMap(({ peers }) => peers.map(({ name }) => name))].flatMap(wordsIn),
-  );
+  const texts = [
+    ...leavesOf([scenario, config]).map(String),
+    ...frames.flatMap(({ peers }) => peers.map(({ name }) => name)),
+  ];
+  const names = new Set(texts.flatMap(wordsIn));
   // This catalogue keeps only the values of a sentence. So what still has words is not translated.
   const blank = (section: TranslationFile['run']) =>
     Object.fromEntries(
@@ -37,10 +40,6 @@ export function leftInPictures(recording: string, { run, verdicts }: Translation
 
 /** A word with a digit, a dot or a slash in it is a name. */
 const wordsIn = (text: string) => (text.match(/[\w./-]*\w/g) ?? []).filter((word) => /^[a-z-]+$/i.test(word));
-
-function valuesOf(value: unknown): readonly string[] {
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(valuesOf) : [String(value)];
-}
 
 function shownIn(page: PageState, say: typeof tRun): readonly string[] {
   const { scene, peers, lesson, figure } = page;

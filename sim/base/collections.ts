@@ -51,9 +51,14 @@ export function mapValues<T, U>(map: Readonly<Record<string, T>>, change: (value
   return Object.fromEntries(Object.entries(map).map(([key, value]) => [key, change(value, key)]));
 }
 
+/** Whether the value has fields or items. */
+export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null;
+}
+
 /** The primitive values in JSON-like data, at any depth. */
 export function leavesOf(value: unknown): readonly unknown[] {
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(leavesOf) : [value];
+  return isObject(value) ? Object.values(value).flatMap(leavesOf) : [value];
 }
 
 /**

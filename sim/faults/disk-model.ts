@@ -1,4 +1,5 @@
 /** The effect of a disk fault on `ctx.save`. A process sees the damage only after a restart. */
+import { isObject } from '../base/collections.ts';
 
 export interface DiskFault {
   /** `refused`: the disk is full, and `ctx.save` says so. The others are not noticed. */
@@ -24,18 +25,14 @@ export function afterWrite(fault: DiskFault | null, held: unknown, written: unkn
   return fault?.writes === 'torn' ? tearWrite(held, written) : written;
 }
 
-type Fields = Record<string, unknown>;
-
-const hasFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
-
 /**
  * A torn write stores the first half of the changed fields. A write of a single field cannot tear.
  */
 function tearWrite(held: unknown, written: unknown): unknown {
-  if (!hasFields(held) || !hasFields(written)) return written;
+  if (!isObject(held) || !isObject(written)) return written;
   const changed = Object.keys(written).filter((key) => JSON.stringify(written[key]) !== JSON.stringify(held[key]));
   if (changed.length < 2) return written;
-  const mixed = (Array.isArray(held) ? [...held] : { ...held }) as Fields;
+  const mixed = (Array.isArray(held) ? [...held] : { ...held }) as Record<string, unknown>;
   for (const key of changed.slice(0, Math.ceil(changed.length / 2))) mixed[key] = written[key];
   return mixed;
 }

@@ -3,6 +3,7 @@
  * loss would also vary the timeouts, and could find that loss prevents false suspicions.
  */
 
+import { findBase } from '../contract/modification.ts';
 import type { DefaultSetting } from '../contract/system.ts';
 import { isAccepted } from './default-timeouts.ts';
 import type { Plan } from './plan.ts';
@@ -24,7 +25,8 @@ type Chosen = ReadonlyMap<string, DefaultSetting>;
  * accept. A plan that writes a setting keeps it. Words, such as a variant's strategy, are not shared.
  */
 export function shareDefaults(plans: readonly Plan[]): SharedDefaults {
-  const groups = [...Map.groupBy(plans, nameSystem)];
+  // A modified system has the settings of its base.
+  const groups = [...Map.groupBy(plans, ({ system }) => findBase(system))];
   const overrides = new Map<Plan, readonly string[]>();
   const lines = groups.flatMap(([name, same]) => {
     const { chosen, unshared } = chooseValues(same);
@@ -39,9 +41,6 @@ export function shareDefaults(plans: readonly Plan[]): SharedDefaults {
   });
   return { overrides: plans.map((plan) => overrides.get(plan) ?? []), lines };
 }
-
-/** A modified system has the settings of its base. */
-const nameSystem = ({ system }: Plan) => system.modification?.base ?? system.name;
 
 const listDefaults = ({ configInputs }: Plan) => configInputs?.defaults ?? [];
 

@@ -26,12 +26,7 @@ import { TextRow } from './text.tsx';
 export function Lesson(props: PanelProps) {
   const { ui, view, size } = props;
   const { lesson } = ui;
-  if (lesson === null)
-    return (
-      <Panel {...props} name="lesson" title="Lesson">
-        {null}
-      </Panel>
-    );
+  if (lesson === null) return <Panel {...props} name="lesson" title="Lesson" />;
   const columns = Math.max(1, size.columns - 2);
   const page = buildPage(lesson, view);
   const [above, below] = [page.note, page.question].map((lines) =>

@@ -25,7 +25,7 @@ interface PanelFrameProps extends PanelProps {
   readonly note?: Line;
   /** Keys that act in this panel; shown while it has the focus. */
   readonly keys?: readonly KeyHint[];
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }
 
 export function Panel({ ui, name, title, note = [], keys = [], size, children }: PanelFrameProps) {

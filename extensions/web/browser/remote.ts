@@ -17,6 +17,12 @@ import { type Call, WorkerClient } from './worker-client.ts';
 
 export type Act = (action: SessionAction) => void;
 
+/** Of a component that shows the run and acts on it. */
+export interface PageProps {
+  readonly page: PageState;
+  readonly act: Act;
+}
+
 export interface RemoteState {
   /** Changes when another run is opened. */
   readonly run: RunData;

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { loadExperiment } from '../../../loader/experiment.ts';
 import { PROJECT } from '../../../loader/process/installation.ts';
-import type { ExperimentData, RunData } from '../../../player/run-data.ts';
+import type { RunData } from '../../../player/run-data.ts';
 import type { System } from '../../../sim/index.ts';
 import { toExperimentData } from '../page/render.ts';
 import type { SiteRun } from './contents.ts';
@@ -19,12 +19,9 @@ export async function loadSideBySide(
   const found = runs.find(({ name }) => name === NAME);
   if (found === undefined) return null;
   const context = { env: {}, systems: async () => systems };
-  const experiments: ExperimentData[] = [];
-  for (const fault of FAULTS) {
-    const vary = ['system', `fault=${fault}`];
-    experiments.push(
-      toExperimentData(fault, await loadExperiment(join(PROJECT, `scenarios/${NAME}.yaml`), { vary }, context)),
-    );
-  }
+  const file = join(PROJECT, `scenarios/${NAME}.yaml`);
+  const experiments = await Array.fromAsync(FAULTS, async (fault) =>
+    toExperimentData(fault, await loadExperiment(file, { vary: ['system', `fault=${fault}`] }, context)),
+  );
   return { title: found.title, run: { ...found.run, experiments } };
 }

@@ -4,8 +4,7 @@ import type { Stream } from '../../random/stream.ts';
 import { COMMON_REQUEST, findPeerRole, listWrittenFiles, resolveOperation } from '../../scenario/common-names.ts';
 import type { CommonOperation, Selector } from '../../scenario/plan.ts';
 import type { FileCall } from '../judge/ledger.ts';
-import type { SnapshotOf } from '../part.ts';
-import { EnginePart } from '../part.ts';
+import { EnginePart, type SnapshotOf } from '../part.ts';
 import type { ProcessRecord } from '../processes/process-record.ts';
 import { drawAmong, isOpenEnded } from '../processes/selection.ts';
 

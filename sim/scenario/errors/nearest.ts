@@ -1,19 +1,14 @@
 import { distance } from 'fastest-levenshtein';
+import { findLargest } from '../../base/collections.ts';
 
 /** The known name that is most similar to a mistyped one, or null. Ignores case and separators. */
 export function nearest(found: string, known: readonly string[]): string | null {
-  let best: string | null = null;
-  let bestDistance = Number.POSITIVE_INFINITY;
-  for (const name of known) {
-    const away = distance(normalizeName(found), normalizeName(name));
-    if (away < bestDistance) {
-      best = name;
-      bestDistance = away;
-    }
-  }
-  const length = Math.max(found.length, best?.length ?? 0);
+  const distanceTo = (name: string) => distance(normalizeName(found), normalizeName(name));
+  const best = findLargest(known, (name) => -distanceTo(name));
+  if (best === undefined) return null;
+  const length = Math.max(found.length, best.length);
   const tolerated = length <= 3 ? 1 : Math.ceil(length * 0.4);
-  return bestDistance <= tolerated ? best : null;
+  return distanceTo(best) <= tolerated ? best : null;
 }
 
 /** The nearest name of a process: `n7` for `n99`, if the last one is n7, and `superpeer-1` for `sp1`. */

@@ -1,7 +1,6 @@
 /** The keys of a study, which users also try in a scenario. */
 import { isRawMap } from '../syntax/raw.ts';
-import type { Path, Tree } from '../syntax/tree.ts';
-import { rawValueAt, treeAt } from '../syntax/tree.ts';
+import { type Path, rawValueAt, type Tree, treeAt } from '../syntax/tree.ts';
 
 /** `hunt`, `study` and `fuzz` each have their own word for the number of runs. */
 export const RUN_COUNTS = ['seeds', 'repeat', 'runs'];

@@ -15,8 +15,7 @@ import { graphOptions } from '../../files/options.ts';
 import type { Distribution } from '../../random/distributions.ts';
 import { expectation, expecting, refuse } from '../errors/expectation.ts';
 import { didYouMean } from '../errors/problem.ts';
-import type { Selector, SelectorTerm } from '../selector.ts';
-import { parseSelectorTerm } from '../selector.ts';
+import { parseSelectorTerm, type Selector, type SelectorTerm } from '../selector.ts';
 import * as quantity from './quantities.ts';
 import { range } from './shapes.ts';
 

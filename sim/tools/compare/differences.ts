@@ -1,3 +1,5 @@
+import { isObject } from '../../base/collections.ts';
+
 /** One value that differs between two plain values. */
 export interface Difference {
   /** `store.n3.version`; '' for the value itself. */
@@ -23,7 +25,7 @@ function compare(
   partners: Map<object, Set<object>>,
 ): readonly Difference[] {
   if (Object.is(left, right)) return [];
-  if (!isBranch(left) || !isBranch(right) || Array.isArray(left) !== Array.isArray(right))
+  if (!isObject(left) || !isObject(right) || Array.isArray(left) !== Array.isArray(right))
     return [{ path, left, right }];
   const known = partners.get(left) ?? new Set();
   if (known.has(right)) return [];
@@ -57,8 +59,4 @@ function compareParts(
 /** The contract forbids these in a state, but only a strict run checks that. They have no keys. */
 function isCollection(value: unknown): value is Iterable<unknown> {
   return value instanceof Set || value instanceof Map;
-}
-
-function isBranch(value: unknown): value is Branch {
-  return typeof value === 'object' && value !== null;
 }

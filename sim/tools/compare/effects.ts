@@ -4,9 +4,8 @@
  */
 import type { Effect } from '../../contract/effect.ts';
 import { omitPrivateData } from '../../engine/effect-hash.ts';
-import { StepRecorder } from '../../steps/recorder.ts';
 import { type Difference, findDifferences } from './differences.ts';
-import { Lockstep, type MakePlayable, type Side } from './lockstep.ts';
+import { Lockstep, type Side, toPlayable } from './lockstep.ts';
 import type { MakeRun } from './states.ts';
 
 /** Stops at the first step with another event, or with other effects. */
@@ -30,11 +29,4 @@ function listCompared({ effects }: Side): readonly Effect[] {
   return effects.flatMap(({ effect }) =>
     effect.kind === 'note' && typeof effect.value === 'string' ? [] : omitPrivateData(effect),
   );
-}
-
-function toPlayable(make: MakeRun): MakePlayable {
-  return (reader) => {
-    const simulation = make(new StepRecorder(reader));
-    return { simulation, step: (untilUs) => simulation.runUntil(untilUs, 1) === 1 };
-  };
 }

@@ -1,6 +1,6 @@
 /** Follows the item that a violation returns, such as a key or a message id, through all processes. */
 
-import { indices } from '../../base/collections.ts';
+import { indices, isObject } from '../../base/collections.ts';
 import { toJson } from '../../base/flow-style.ts';
 import type { RunStep } from '../../steps/recorder.ts';
 import type { CounterfactualRunner } from './counterfactual-runner.ts';
@@ -15,7 +15,7 @@ export function findItem(declared: unknown, { context }: CounterfactualRunner): 
 
 function leavesOf(value: unknown): readonly string[] {
   if (typeof value === 'string' || typeof value === 'number') return [String(value)];
-  return isBranch(value) ? Object.entries(value).flatMap(([key, each]) => (key === 'kind' ? [] : leavesOf(each))) : [];
+  return isObject(value) ? Object.entries(value).flatMap(([key, each]) => (key === 'kind' ? [] : leavesOf(each))) : [];
 }
 
 /** For each process, the steps in which it got, changed or lost the item. */
@@ -31,7 +31,7 @@ export function followItem(item: Item, runner: CounterfactualRunner): readonly (
 
 /** Whether the item is a key or a value anywhere in this value. */
 export function mentions(value: unknown, item: Item): boolean {
-  if (!isBranch(value)) return item.has(String(value));
+  if (!isObject(value)) return item.has(String(value));
   const hasKeys = !Array.isArray(value);
   return Object.keys(value).some((key) => (hasKeys && item.has(key)) || mentions(value[key], item));
 }
@@ -44,12 +44,8 @@ export function changesItem(before: unknown, after: unknown, item: Item): boolea
       toJson(list.filter((each) => !other.has(each) && mentions(each, item)));
     return only(before, new Set(after)) !== only(after, new Set(before));
   }
-  if (!isBranch(before) || !isBranch(after)) return mentions(before, item) || mentions(after, item);
+  if (!isObject(before) || !isObject(after)) return mentions(before, item) || mentions(after, item);
   return Object.keys({ ...before, ...after }).some((key) =>
     item.has(key) ? toJson(before[key]) !== toJson(after[key]) : changesItem(before[key], after[key], item),
   );
-}
-
-function isBranch(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null;
 }

@@ -3,18 +3,13 @@
 import { useState } from 'react';
 import { formatClock } from '../format.ts';
 import { language, t, tRun } from '../language/t.ts';
-import type { Act } from '../remote.ts';
-import type { BranchView, PageState } from '../worker/page-state.ts';
+import type { Act, PageProps } from '../remote.ts';
+import type { BranchView } from '../worker/page-state.ts';
 import { Comparison } from './comparison.tsx';
 import { Confirm } from './confirm.tsx';
 import { Dialog } from './dialog.tsx';
 
-interface BranchesProps {
-  readonly page: PageState;
-  readonly act: Act;
-}
-
-export function Branches({ page, act }: BranchesProps) {
+export function Branches({ page, act }: PageProps) {
   return (
     <section className="branches">
       <BranchList page={page} act={act} parent={null} />
@@ -25,7 +20,7 @@ export function Branches({ page, act }: BranchesProps) {
   );
 }
 
-function BranchList({ page, act, parent }: BranchesProps & { readonly parent: number | null }) {
+function BranchList({ page, act, parent }: PageProps & { readonly parent: number | null }) {
   const children = page.branches.filter((branch) => branch.parent === parent);
   if (children.length === 0) return null;
   return (
@@ -98,7 +93,7 @@ function DeleteButton({ branch: { id, name, changes, bookmarks }, act }: BranchP
 }
 
 /** The result of the last action: a comparison, a divergence or a contract violation. */
-export function ResultDialog({ page: { alert }, act }: BranchesProps) {
+export function ResultDialog({ page: { alert }, act }: PageProps) {
   const onClose = () => act({ kind: 'dismiss' });
   if (alert === null) return null;
   if (alert.kind === 'difference') return <Comparison comparison={alert} onClose={onClose} />;

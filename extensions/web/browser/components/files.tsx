@@ -23,12 +23,12 @@ import { useKeys } from './keys.ts';
 import { Menu, MenuItem } from './menu.tsx';
 import { useUnloadWarning } from './unload.ts';
 
-interface MenuProps {
+export interface SessionProps {
   readonly session: RemoteSession;
   readonly page: PageState;
 }
 
-export function FileMenu({ session, page }: MenuProps) {
+export function FileMenu({ session, page }: SessionProps) {
   const entry = (text: string, does: () => unknown) => <MenuItem text={text} does={does} />;
   const name = fileName(page);
   const [{ mode }, author] = useAuthor();

@@ -14,18 +14,13 @@ import type { RemoteSession } from '../remote.ts';
 import { BackToAllRuns } from '../side-by-side/back.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { CopyLinkButton, type SharedRun, share } from './copy-link.tsx';
-import { FileMenu } from './files.tsx';
+import { FileMenu, type SessionProps } from './files.tsx';
 import { FullScreenButton } from './full-screen.tsx';
 import { Logo } from './icon.tsx';
 import { Menu } from './menu.tsx';
 import { ThemeButton } from './theme.tsx';
 
-interface HeaderProps {
-  readonly page: PageState;
-  readonly session: RemoteSession;
-}
-
-export function Header({ page, session, play }: HeaderProps & { readonly play: PlayStore | null }) {
+export function Header({ page, session, play }: SessionProps & { readonly play: PlayStore | null }) {
   const { about, branches } = page;
   const back = useContext(BackToAllRuns);
   const [system, title] = [formatSystem(about.system), t(about.title)];
@@ -106,7 +101,7 @@ async function shareRun(path: string, page: PageState, session: RemoteSession): 
   return { url: location.href.replace(/#.*$/, '') + fragment, readRun, name };
 }
 
-function ShareMenu({ page, session }: HeaderProps) {
+function ShareMenu({ page, session }: SessionProps) {
   if (site === undefined)
     return <CopyLinkButton shared={() => shareRun('', page, session)}>{t('Copy link')}</CopyLinkButton>;
   return (

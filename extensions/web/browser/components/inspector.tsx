@@ -4,14 +4,8 @@ import { Fragment, type SyntheticEvent, useState } from 'react';
 import { HEAL, isPartitioned } from '../../../../player/view/what-if-menu.ts';
 import { t, tRun } from '../language/t.ts';
 import { Card } from '../picture/aside.tsx';
-import type { Act } from '../remote.ts';
-import type { PageState } from '../worker/page-state.ts';
+import type { PageProps } from '../remote.ts';
 import { StateTree } from './state-tree.tsx';
-
-interface InspectorProps {
-  readonly page: PageState;
-  readonly act: Act;
-}
 
 /** A demonstration leaves out `expect`. It also leaves out these fields, unless an operation begins with one or the proposal fills it in. */
 const RARE_ARGUMENTS = ['name', 'items'];
@@ -19,7 +13,7 @@ const RARE_ARGUMENTS = ['name', 'items'];
 /** The column may be scrolled when the user clicks on a process. */
 const reveal = (section: HTMLElement | null) => void section?.parentElement?.scrollTo(0, 0);
 
-export function Inspector({ page, act }: InspectorProps) {
+export function Inspector({ page, act }: PageProps) {
   const { inspected, whatIf } = page;
   if (inspected === null)
     return <p className="hint">{t('Click a process to inspect its state, or to inject a fault.')}</p>;
@@ -87,7 +81,7 @@ export function Inspector({ page, act }: InspectorProps) {
 }
 
 /** Starts a client operation at the selected process. It is filled in with the session's proposal. */
-function OperationForm({ page, act }: InspectorProps) {
+function OperationForm({ page, act }: PageProps) {
   const { inspected } = page;
   const [chosen, setName] = useState('');
   const operations = page.operations.filter((each) => inspected?.accepts.includes(each.name));

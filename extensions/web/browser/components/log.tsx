@@ -2,7 +2,7 @@
 
 import { formatClock } from '../format.ts';
 import { t, tRun } from '../language/t.ts';
-import type { Act } from '../remote.ts';
+import type { PageProps } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
 
 interface FilterProps {
@@ -66,7 +66,7 @@ export function Filter({ page, filter, onFilter }: FilterProps) {
   );
 }
 
-export function Log({ page: { log }, act }: { readonly page: PageState; readonly act: Act }) {
+export function Log({ page: { log }, act }: PageProps) {
   if (log.length === 0) return <p className="hint">{t('No event matches the filter.')}</p>;
   return (
     <ol className="log">

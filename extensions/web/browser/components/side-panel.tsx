@@ -3,21 +3,16 @@
 import { useState } from 'react';
 import type { ExpectationStatus } from '../../../../player/view/expectations.ts';
 import { ENGLISH, language, t, tRun, tVerdict } from '../language/t.ts';
-import type { Act } from '../remote.ts';
+import type { PageProps } from '../remote.ts';
 import type { Outline } from '../worker/outline.ts';
-import type { OperationView, PageState } from '../worker/page-state.ts';
+import type { OperationView } from '../worker/page-state.ts';
 import { Branches } from './branches.tsx';
 import { areEventsInSight, Events } from './events.tsx';
 import { Gauges } from './gauges.tsx';
 import { Filter, Log } from './log.tsx';
 import { SpaceTime } from './space-time.tsx';
 
-interface SidePanelProps {
-  readonly page: PageState;
-  readonly act: Act;
-}
-
-interface TabsProps extends SidePanelProps {
+interface TabsProps extends PageProps {
   readonly outline: Outline | null;
   readonly onFilter: (text: string) => void;
 }
@@ -63,7 +58,7 @@ export function SidePanel({ page, act, outline, onFilter }: TabsProps) {
   );
 }
 
-function OperationList({ page, act }: SidePanelProps) {
+function OperationList({ page, act }: PageProps) {
   const { answers, counts, scene } = page;
   const columns = scene.table?.columns;
   return (
@@ -104,7 +99,7 @@ function OperationList({ page, act }: SidePanelProps) {
   );
 }
 
-function OperationRow({ page, answer, act }: SidePanelProps & { readonly answer: OperationView }) {
+function OperationRow({ page, answer, act }: PageProps & { readonly answer: OperationView }) {
   const { id, at, good, why, result, meaning } = answer;
   const [question, text] = [tRun(answer.question), tRun(answer.answer)];
   const verdictLabel = `${tRun(result)}: ${tVerdict(meaning)}`;
@@ -167,7 +162,7 @@ function countExpectations(expectations: readonly ExpectationStatus[]): string {
   return counts.filter(Boolean).join(', ');
 }
 
-export function Expectations({ page, act }: SidePanelProps) {
+export function Expectations({ page, act }: PageProps) {
   const { warnings, lecture } = page;
   // What a scenario expects would answer the questions of a lecture. So until its end, only failures are listed.
   const isHidden = lecture !== null && lecture.boundary !== 'end of lecture';

@@ -4,11 +4,11 @@ import { useState } from 'react';
 import { saveSvg } from '../download.ts';
 import { fileName, formatClock } from '../format.ts';
 import { t, tRun } from '../language/t.ts';
-import type { Act } from '../remote.ts';
-import type { DiagramRow, PageState } from '../worker/page-state.ts';
+import type { PageProps } from '../remote.ts';
+import type { DiagramRow } from '../worker/page-state.ts';
 import { Diagram, LaneNames } from './diagram.tsx';
 
-export function SpaceTime({ page, act }: { readonly page: PageState; readonly act: Act }) {
+export function SpaceTime({ page, act }: PageProps) {
   const [near, setNear] = useState<DiagramRow | null>(null);
   const { spaceTime, flights, selected } = page;
   if (spaceTime.rows.length === 0) return <p className="hint">{t('No event matches the filter.')}</p>;

@@ -1,7 +1,7 @@
 /** An explanation: the cause and the mechanism, the counterexample beside its space-time diagram, then the conditions. */
 
 import { ENGLISH, language, t } from '../language/t.ts';
-import type { Act } from '../remote.ts';
+import type { Act, PageProps } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { Diagram } from './diagram.tsx';
 
@@ -14,7 +14,7 @@ const DETAIL_LINE_CHARACTERS = 48;
 
 const detailHeight = ({ length }: string) => DETAIL_LINE_HEIGHT * (length > DETAIL_LINE_CHARACTERS ? 2 : 1);
 
-export function Why({ page, act }: { readonly page: PageState; readonly act: Act }) {
+export function Why({ page, act }: PageProps) {
   const { explanation } = page;
   if (explanation === null) return null;
   const { question, summary } = explanation;

@@ -4,16 +4,10 @@ import { type CheckChange, isBad, isGood } from '../../../../player/lesson/verdi
 import type { RunData } from '../../../../player/run-data.ts';
 import { formatCheckStatus } from '../components/check-status.ts';
 import { t, tRun } from '../language/t.ts';
-import type { EditorVerdict } from '../worker/editor/verdict.ts';
+import type { EditorVerdict, VerdictRequest } from '../worker/editor/verdict.ts';
 import { WorkerClient } from '../worker-client.ts';
 
-interface VerdictProps {
-  readonly run: RunData;
-  /** The run that the editor began with; null while that one is shown. */
-  readonly before: RunData | null;
-}
-
-export function Verdict({ run, before }: VerdictProps) {
+export function Verdict({ run, before }: VerdictRequest) {
   const verdict = useVerdict(run, before);
   return (
     <div className="run-verdict" role="status" aria-busy={verdict === null}>

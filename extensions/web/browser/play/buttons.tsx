@@ -1,9 +1,8 @@
 /** The buttons of a scenario's `play`: each injects an action into the run, now. */
 import { t } from '../language/t.ts';
-import type { Act } from '../remote.ts';
-import type { PageState } from '../worker/page-state.ts';
+import type { PageProps } from '../remote.ts';
 
-export function PlayButtons({ page, act }: { readonly page: PageState; readonly act: Act }) {
+export function PlayButtons({ page, act }: PageProps) {
   if (page.buttons.length === 0) return null;
   return (
     <div className="play-buttons">

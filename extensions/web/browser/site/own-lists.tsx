@@ -23,13 +23,19 @@ function List({ title, entries }: { readonly title: string; readonly entries: re
   return (
     <>
       <h2>{title}</h2>
-      <ul>
-        {entries.map(({ title, address }) => (
-          <li key={address}>
-            <a href={address}>{t(title)}</a>
-          </li>
-        ))}
-      </ul>
+      <ScenarioLinks entries={entries} />
     </>
+  );
+}
+
+export function ScenarioLinks({ entries }: { readonly entries: readonly ScenarioEntry[] }) {
+  return (
+    <ul>
+      {entries.map(({ address, title }) => (
+        <li key={address}>
+          <a href={address}>{t(title)}</a>
+        </li>
+      ))}
+    </ul>
   );
 }

@@ -1,7 +1,8 @@
 /** The systems on the start page, each with three scenarios. Its others are folded. */
 import { t } from '../language/t.ts';
 import { Card } from './card.tsx';
-import type { Contents, ScenarioEntry, SystemEntry } from './contents.ts';
+import type { Contents, SystemEntry } from './contents.ts';
+import { ScenarioLinks } from './own-lists.tsx';
 import { Thumbnail } from './thumbnail.tsx';
 
 /** In the order in which they are easiest to learn. */
@@ -41,26 +42,14 @@ function System({ system }: { readonly system: SystemEntry }) {
         {about}
       </Card>
       <div>
-        <Scenarios entries={featured} />
+        <ScenarioLinks entries={featured} />
         {others.length > 0 && (
           <details>
             <summary>{t('{n} more scenario|{n} more scenarios', { n: others.length })}</summary>
-            <Scenarios entries={others} />
+            <ScenarioLinks entries={others} />
           </details>
         )}
       </div>
     </li>
-  );
-}
-
-function Scenarios({ entries }: { readonly entries: readonly ScenarioEntry[] }) {
-  return (
-    <ul>
-      {entries.map(({ address, title }) => (
-        <li key={address}>
-          <a href={address}>{t(title)}</a>
-        </li>
-      ))}
-    </ul>
   );
 }

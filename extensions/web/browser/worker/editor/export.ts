@@ -16,6 +16,7 @@ import {
 import { TRUNK } from '../../../../../player/playback/timeline.ts';
 import { branchScenario, type Edits } from '../../../../../player/recording/branch-scenario.ts';
 import type { RunData } from '../../../../../player/run-data.ts';
+import { isRawMap, type RawMap } from '../../../../../sim/scenario/syntax/raw.ts';
 
 /** Replaces a range of a text. */
 interface Splice {
@@ -56,7 +57,7 @@ function tryToEdit(text: string, edits: Edits): string | null {
 /** @param before what `node` means. @param after what it must mean. */
 function listSplices(text: string, node: unknown, before: unknown, after: unknown): Splice[] {
   if (dequal(before, after) || !isNode(node)) return [];
-  if (isMap(node) && isRecord(before) && isRecord(after)) return listMapSplices(text, node, before, after);
+  if (isMap(node) && isRawMap(before) && isRawMap(after)) return listMapSplices(text, node, before, after);
   if (isSeq(node) && Array.isArray(before) && Array.isArray(after))
     return node.items.flatMap((item, index) => listSplices(text, item, before[index], after[index]));
   const [from, to] = rangeOf(node);
@@ -65,9 +66,7 @@ function listSplices(text: string, node: unknown, before: unknown, after: unknow
   return [{ from, to, text: gaps.join(inOneLine(after)) }];
 }
 
-type Values = Readonly<Record<string, unknown>>;
-
-function listMapSplices(text: string, map: YAMLMap, before: Values, after: Values): Splice[] {
+function listMapSplices(text: string, map: YAMLMap, before: RawMap, after: RawMap): Splice[] {
   const changed = map.items.flatMap((pair) => {
     const key = String(pair.key);
     return key in after ? listSplices(text, pair.value, before[key], after[key]) : [removeLines(text, pair)];
@@ -105,8 +104,6 @@ const startOfLine = (text: string, at: number) => text.slice(0, at).lastIndexOf(
 const endOfLine = (text: string, at: number) => at + text.slice(at).search(/\r?\n|$/);
 const lineBreakOf = (text: string) => (text.includes('\r\n') ? '\r\n' : '\n');
 const inOneLine = (value: unknown) => stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim();
-const isRecord = (value: unknown): value is Values =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Makes a valid scenario of one section, or of none. */
 const HEAD = 'edited: true\n';

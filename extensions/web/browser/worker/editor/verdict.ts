@@ -33,9 +33,9 @@ const HARMLESS_KEYS: ReadonlySet<string> = new Set(['variant', 'traits', 'config
 
 const OTHER_SEEDS = 4;
 
-interface VerdictRequest {
+export interface VerdictRequest {
   readonly run: RunData;
-  /** Null for the first run. */
+  /** The run that the editor began with; null while that one is shown. */
   readonly before: RunData | null;
 }
 
