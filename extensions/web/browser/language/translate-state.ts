@@ -34,6 +34,7 @@ export function translateScene(scene: ShownScene): ShownScene {
       ...node,
       label: node.process === undefined ? tRun(node.label) : node.label,
       ...(node.note && { note: tRun(node.note) }),
+      ...(node.callout && { callout: [` ${tRun(node.callout[0].trim())}`, node.callout[1]] as const }),
       ...(node.status && { status: tRun(node.status) }),
       ...(node.cells && {
         cells: node.cells.map((cell) => ({

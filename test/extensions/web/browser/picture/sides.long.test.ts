@@ -48,5 +48,9 @@ test.skipIf(executablePath === undefined)('each ring can be clicked, and its tex
   const titles = (await page.locator('.words.title').allTextContents()).join(' ');
   expect(titles).toMatch(/^Lado A .*1 incorrecta Lado B .*1 correcta$/);
   expect(await readRows('Archivos')).toEqual(['45 lado A ■v1 obsoleta', '36 lado B ■v2']);
+
+  await open(tab, file, '?lang=pt#0:45');
+  await page.getByText('Lado B').first().waitFor();
+  expect(await page.locator('#picture').getByText('(responsável)').count()).toBe(2);
   expect(tab.problems).toEqual([]);
 });
