@@ -2,6 +2,7 @@
 
 import type { EditorView } from '@codemirror/view';
 import { Fragment, type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import type { RunData } from '../../../../player/run-data.ts';
 import { decodeText } from '../../../../sim/files/text.ts';
 import { Confirm } from '../components/confirm.tsx';
@@ -100,7 +101,9 @@ export function Editor({ initial, assistant }: EditorProps) {
 
   const host = useCallback(
     (element: HTMLDivElement) => {
-      const change = (text: string) => setRun((last) => ({ ...last, scenario: { ...last.scenario, text } }));
+      // At once, because the next key may run or save this text.
+      const change = (text: string) =>
+        flushSync(() => setRun((last) => ({ ...last, scenario: { ...last.scenario, text } })));
       const created = createTextView(element, initial.scenario.text, assistant, change);
       view.current = created;
       return () => created.destroy();

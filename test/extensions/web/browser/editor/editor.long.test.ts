@@ -352,4 +352,27 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
     await drop(page, 'scenarios/lessons/02-a-peer-joins.recording');
     await page.locator('.steps small', { hasText: '1 of' }).waitFor();
   });
+
+  it('runs the last letter too, if Ctrl+Enter follows it at once', async () => {
+    const { page } = await newTab(browser, {}, LOCAL);
+    const text = 'system: chord\nnodes: 3\nduration: 2s\nseed: 1';
+    await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/edit.html`);
+    await page.frameLocator('iframe').locator('#picture').waitFor();
+    await page.locator('.cm-content').focus();
+    await page.keyboard.press('Control+a');
+    await page.keyboard.insertText(text);
+    // On a slow device, both keys are waiting when the page gets to them.
+    await page.evaluate(`(async () => {
+      document.execCommand('insertText', false, '2');
+      await null;
+      const keys = { key: 'Enter', ctrlKey: true, bubbles: true };
+      document.querySelector('.source').dispatchEvent(new KeyboardEvent('keydown', keys));
+    })()`);
+    const shown = async () => {
+      const [, fragment] = (await page.locator('iframe').getAttribute('src')).split('#');
+      return (await decodeRun(fragment)).scenario.text;
+    };
+    await soon(async () => expect(await shown()).toContain('nodes: 3'));
+    expect(await shown()).toBe(`${text}2`);
+  });
 });
