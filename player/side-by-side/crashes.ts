@@ -2,12 +2,12 @@
  * What the crash of a host means for one system. The same host may have a system's only database, one of
  * its two indexes, or just a peer, so the shares of a row say little without these sentences.
  */
-import { counted, formatNumber } from '../../sim/base/format.ts';
+import { counted, formatNumber, joinWithAnd } from '../../sim/base/format.ts';
 import type { Simulation } from '../../sim/index.ts';
 import type { Firing } from '../../sim/observers/recovery/fault-log.ts';
 import { findPeerRole } from '../../sim/scenario/common-names.ts';
 import { listProcesses } from './fairness.ts';
-import { formatList, formatTime, joinWithAnd } from './format.ts';
+import { formatList, formatTime } from './format.ts';
 import type { Track } from './track.ts';
 
 /** By role. */

@@ -1,6 +1,6 @@
 /** What a row says in words. Each sentence is a count or an event of that run. None ranks the runs, or speaks of other seeds. */
 
-import { formatNumber } from '../../sim/base/format.ts';
+import { formatNumber, joinWithAnd } from '../../sim/base/format.ts';
 import { formatDuration, SECOND } from '../../sim/base/time.ts';
 import { OVERDUE } from '../../sim/contract/engine-verdicts.ts';
 import { hasLedger } from '../../sim/contract/ledger.ts';
@@ -8,7 +8,7 @@ import type { Plan, Simulation } from '../../sim/index.ts';
 import { findSide, type Split } from '../../sim/observers/recovery/splits.ts';
 import { CLASS_NAMES, type EndedClass, type RequestCounts } from '../../sim/report/requests.ts';
 import { groupServers } from './crashes.ts';
-import { formatPercent, formatTime, joinWithAnd } from './format.ts';
+import { formatPercent, formatTime } from './format.ts';
 import { wasOvertaken } from './strip.ts';
 import { resultAt, type TrackedRequest } from './track.ts';
 

@@ -30,8 +30,3 @@ export function formatList(names: readonly string[]): string {
       : names;
   return shown.join(', ');
 }
-
-/** `database and agent`. */
-export function joinWithAnd(names: readonly string[]): string {
-  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-}
