@@ -48,9 +48,13 @@ type Panel = ReturnType<typeof splitPanels>[number];
 const squeeze = (text: string) => text.replace(/\s/g, '');
 const readNumber = (text: string, pattern: RegExp) => Number(pattern.exec(text)?.[1].replaceAll(',', '') ?? Number.NaN);
 
+/** The first sentence of a text, the first two, and so on. */
+const listOpenings = (text: string) => [...text.matchAll(/\.(?= )|$/g)].map(({ index }) => text.slice(0, index + 1));
+
 /** The whole sentences that a panel can show, and the pattern that begins one on the screen. */
 function listSentences(name: string, view: ViewModel): readonly [readonly string[], RegExp] | null {
-  if (name === 'about') return [view.about.parts.map((part) => part.join(': ')), /\n (?=Shows:|Look at:|Expect:)/];
+  if (name === 'about')
+    return [view.about.parts.flatMap((part) => listOpenings(part.join(': '))), /\n (?=Shows:|Look at:|Expect:)/];
   if (name === 'events' || name === 'story')
     return [listEventRows(view).map((row) => highlightText(row, view)), /\n +[\d:.]+ \S /];
   if (name !== 'requests') return null;
