@@ -29,6 +29,8 @@ export function scheduleReadings(plan: Pick<Plan, 'isSampleWritten' | 'nodes' | 
 
 /** Whether the scenario asks for a metric that may be a statistic of a gauge. */
 export function asksForReadings({ expect, measure, system }: Pick<Plan, 'expect' | 'measure' | 'system'>): boolean {
-  const asked = [...expect.map(({ subject }) => subject), ...(measure?.metrics ?? [])];
+  // Without a statistic, `measure` asks for the last value, which needs no readings.
+  const statistics = (measure?.metrics ?? []).filter(({ statistic }) => statistic !== null);
+  const asked = [...expect.map(({ subject }) => subject), ...statistics];
   return asked.some(({ name }) => Object.hasOwn(system.metrics, name));
 }

@@ -31,6 +31,16 @@ describe('gauges', () => {
     expect(sampled({ expect: expecting('lines', 'metric') }, false)).toEqual([...OWN, 'lines']);
   });
 
+  test.each([
+    { statistic: null, isRead: false },
+    { statistic: 'max', isRead: true },
+  ])('in `measure` with the statistic $statistic are read during the run: $isRead', ({ statistic, isRead }) => {
+    const measure = { untilUs: Infinity, periods: [], metrics: [{ name: 'lines', statistic }] };
+    const run = new Simulation({ ...planFor({}), measure }, { gauges: false });
+    run.runUntil(run.plan.durationUs);
+    expect(run.gaugeReadings.values.has('lines')).toBe(isRead);
+  });
+
   test('count nothing before the warm-up has ended, and all events up to its end belong to it', () => {
     const run = new Simulation(
       planFor({ measureFromUs: 10 * MS, actions: [1, 10, 11].map((ms) => does(ms, 0, tell(1, 1))) }),
