@@ -26,9 +26,12 @@ export class FileRequests<P extends ProtocolTypes> extends EnginePart<P> {
   readonly substitutes = this.engine.streams.named('substitutes');
   /** The ordinary peers of time 0, whether they are up or not. */
   peers: readonly Address[] = [];
+  /** The number of processes at time 0. */
+  private initialSize = 0;
 
   begin(): void {
     const { members, processes } = this.engine;
+    this.initialSize = processes.length;
     const isPeer = ({ role }: { readonly role: string }) => role === this.role;
     // A participant with virtual nodes asks through the first one.
     const named = this.plan.participants
@@ -59,10 +62,20 @@ export class FileRequests<P extends ProtocolTypes> extends EnginePart<P> {
     return process.live && spec.issuable?.(process) !== false && spec.isReady?.(process) !== false;
   }
 
+  /** The peers with clients that have joined later. They make the requests once no peer of time 0 is up. */
+  listNewcomers(): readonly Address[] {
+    const { members, processes } = this.engine;
+    const isNewcomer = (process: ProcessRecord<P>) => process.role === this.role && process.address >= this.initialSize;
+    return members
+      .listLive()
+      .filter((address) => isNewcomer(processes[address]) && this.hasClients(processes[address]));
+  }
+
   /** For a script, in which `any` and `all` mean peers that are up. */
   drawPeers(selector: Selector, random: Stream): Selector {
     const current = this.peers.map((peer) => this.findCurrent(peer));
-    const up = current.filter((process) => this.hasClients(process)).map(({ address }) => address);
+    const present = current.filter((process) => this.hasClients(process)).map(({ address }) => address);
+    const up = present.length > 0 ? present : this.listNewcomers();
     if (selector.some(isOpenEnded)) return [{ kind: 'drawn', addresses: new Set(up) }];
     return drawAmong(selector, up, this.engine.members, random);
   }
