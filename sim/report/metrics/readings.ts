@@ -1,7 +1,6 @@
 /** The statistics of a gauge over a window of time. */
 
 import { firstIndex, sumOf } from '../../base/collections.ts';
-import { scheduleReadings } from '../../observers/metrics/schedules.ts';
 import type { TimeWindow } from '../../scenario/plan.ts';
 import type { Simulation } from '../../simulation/simulation.ts';
 import { type DistributionReport, summarizeDistribution } from './distribution.ts';
@@ -15,15 +14,15 @@ interface Reading {
 /** Each reading counts as much as the time that it stands for. Null if the window has none. */
 export function summarizeReadings(
   name: string,
-  { gaugeReadings, plan }: Simulation,
+  { gaugeReadings, plan, observers }: Simulation,
   window: TimeWindow,
 ): DistributionReport | null {
   const { timesUs } = gaugeReadings;
   const find = (us: number) => firstIndex(timesUs.length, (index) => timesUs[index] >= us);
   const first = find(window.fromUs);
   const values = (gaugeReadings.values.get(name) ?? []).slice(first, find(window.untilUs));
-  const schedule = scheduleReadings(plan);
-  if (schedule === null) return summarizeDistribution(values.filter(Number.isFinite));
+  if (plan.isSampleWritten) return summarizeDistribution(values.filter(Number.isFinite));
+  const { schedule } = observers.readings;
   const readings = values
     .map((value, index) => ({ value, us: schedule(first + index + 1) - schedule(first + index) }))
     .filter(({ value }) => Number.isFinite(value))
