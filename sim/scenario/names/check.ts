@@ -116,8 +116,8 @@ function findActions(
     toActions(entry, path, system, draft).map((action) => ({ action, path })),
   );
   const load = draft.entries('workload', settings.workload).map(({ path }, index): ActionUse => {
-    const { operation: name, issuers: node, arguments: args, isCommon, publishes } = workload[index];
-    const common = { ...(isCommon && { isCommon }), ...(publishes && { publishes }) };
+    const { operation: name, issuers: node, arguments: args, isCommon, publishes, latest } = workload[index];
+    const common = { ...(isCommon && { isCommon }), ...(publishes && { publishes }), ...(latest && { latest }) };
     return { action: { kind: 'operation', name, node, arguments: args, ...common }, path };
   });
   return [...timed, ...load];

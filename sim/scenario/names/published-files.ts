@@ -3,7 +3,7 @@
 import { ENGINE_VERDICTS } from '../../contract/engine-verdicts.ts';
 import { hasLedger, isLedgerMetric, LEDGER_METRICS, listLedgerOperations } from '../../contract/ledger.ts';
 import { findCounted, findShare, GOOD } from '../../contract/metric-table.ts';
-import { COMMON_PUBLICATION, listWrittenFiles } from '../common-names.ts';
+import { COMMON_PUBLICATION, COMMON_REQUEST, listWrittenFiles } from '../common-names.ts';
 import type { Action, Plan } from '../plan.ts';
 import type { ScenarioDraft } from '../planning/draft.ts';
 import type { Path } from '../syntax/tree.ts';
@@ -17,6 +17,7 @@ export interface ActionUse {
 export function checkPublishedFiles(uses: readonly ActionUse[], plan: Plan, draft: ScenarioDraft): void {
   const { system, participants } = plan;
   checkMetrics(plan, draft);
+  for (const use of uses) checkLatest(use, plan, draft);
   if (!hasLedger(system)) return;
   const written = listWrittenFiles(participants);
   for (const { action, path } of uses) {
@@ -30,6 +31,14 @@ export function checkPublishedFiles(uses: readonly ActionUse[], plan: Plan, draf
       draft.problems.key([...path, action.name], action.name, expected);
     }
   }
+}
+
+function checkLatest({ action, path }: ActionUse, { system }: Plan, { problems }: ScenarioDraft): void {
+  if (action.kind !== 'operation' || action.latest === undefined) return;
+  const place = [...path, COMMON_REQUEST, 'latest'];
+  if (Object.keys(action.arguments).length > 0) problems.key(place, '`latest`', 'either `file` or `latest`');
+  else if (!hasLedger(system))
+    problems.key(place, '`latest`', `a scenario with \`${COMMON_PUBLICATION}\`, among whose files it draws`);
 }
 
 function checkMetrics({ system, expect, measure }: Plan, draft: ScenarioDraft): void {

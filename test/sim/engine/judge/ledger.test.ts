@@ -230,6 +230,12 @@ describe('a scenario is refused', () => {
     ['with a removal of files', { script: { at: '5s', removeResource: {} } }, 'no removal of files'],
     ["with the ledger's metric, but no ledger", { workload: [], expect: { 'requests wrong': 0 } }, '`publishFile`'],
     [
+      'with `latest`, but no publication',
+      { nodes: undefined, participants: { ana: { files: ['a'] } }, workload: { request: { rate: '1/s', latest: 1 } } },
+      'among whose files it draws',
+    ],
+    ['with `latest` and a `file`', { script: { at: '5s', request: { file: 'a', latest: 1 } } }, 'either `file` or'],
+    [
       'with a version of a file that a participant has',
       { nodes: undefined, participants: { ana: { files: ['a'] } }, script: { at: '5s', publishFile: { file: 'a' } } },
       'its first version',
