@@ -34,6 +34,11 @@ export class Channel extends LastingConnection {
     return !end.isClient && this.server === 'listening';
   }
 
+  /** Whether it retransmits a message, or has ended at one end only. */
+  get mayEnd(): boolean {
+    return this.ends.some(({ status, stall }) => status !== 'open' || stall !== null);
+  }
+
   /** @returns when the next message of a direction arrives: not before the previous one. */
   reserveArrival(isToServer: boolean, earliestUs: number): number {
     const arrivalUs = Math.max(earliestUs, isToServer ? this.toServerUs : this.toClientUs);

@@ -1,9 +1,10 @@
 /**
- * The requests between processes that a fault has held up. Such a request can time out after the fault
- * has ended, and its sender then gives up a live process. That damage belongs to the fault, so a
- * recovery waits for these requests.
+ * The requests and connections between processes that a fault has held up. They can time out after the
+ * fault has ended, and a process then gives up a live one. That damage belongs to the fault, so a
+ * recovery waits for them.
  */
 import type { Address, ProtocolTypes, RequestId } from '../../contract/protocol-types.ts';
+import { Channel } from '../../engine/network/channel.ts';
 import { PendingRequest } from '../../engine/network/request.ts';
 import { RunReader, type SnapshotOf } from '../part.ts';
 import { hasHarmfulDisk } from './lasting-faults.ts';
@@ -30,7 +31,11 @@ export class RunningTimeouts<P extends ProtocolTypes> extends RunReader<P> {
     const { processes, connections, aimedFaults } = this.run;
     const hasRestart = subjects.some((address) => processes[address].live && processes[address].incarnation > 1);
     if (this.obstacles !== null || hasRestart) {
-      const delayed = connections.table.all().filter((each) => each instanceof PendingRequest && this.isDelayed(each));
+      const delayed = connections.table
+        .all()
+        .filter((each) =>
+          each instanceof PendingRequest ? this.isDelayed(each) : each instanceof Channel && this.isOpen(each.id),
+        );
       this.requests = [...new Set([...this.requests.filter((id) => this.isOpen(id)), ...delayed.map(({ id }) => id)])];
     }
     this.obstacles = isLasting || aimedFaults.hasMessageFaults ? this.findObstacles() : null;
@@ -45,8 +50,10 @@ export class RunningTimeouts<P extends ProtocolTypes> extends RunReader<P> {
 
   /** To give up a process that is down does no damage. */
   private isOpen(id: RequestId): boolean {
-    const request = this.run.connections.table.get(id);
-    return request !== null && this.run.world.alive(request.to);
+    const { connections, world } = this.run;
+    const connection = connections.table.get(id);
+    if (connection === null || !world.alive(connection.to)) return false;
+    return !(connection instanceof Channel) || (connection.mayEnd && world.alive(connection.from));
   }
 
   private isDelayed({ id, from, to, timeout, server, hasUndelivered }: PendingRequest): boolean {

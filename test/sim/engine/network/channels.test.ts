@@ -139,3 +139,13 @@ test('a long backlog arrives after a partition', () => {
   const network = { latency: { uniform: ['1ms', '50ms'] } };
   expect(play(counting(40_000), { network, faults: [isolate('2s')] }).world.process(1).state.inOrder).toBe(40_000);
 });
+
+test.each([
+  ['its last retransmission arrives', isolate('6.6s'), 7.21],
+  ['its sender gives up', isolate('6.8s'), 13.6],
+  ['the reset of a crashed host is overdue', { at: '2s', crashHost: { nodes: 'peer-1', restart: 'after 1s' } }, 14.6],
+])('a recovery lasts while a connection may time out, until %s', (_, faults, seconds) => {
+  const properties = { running: { description: 'The sender runs.', check: (world) => world.alive(0) } };
+  const { recoveries } = play({ ...counting(3), properties }, { faults });
+  expect(recoveries.latest.recoveredUs).toBe(seconds * 1e6);
+});
