@@ -1,5 +1,6 @@
 /** What the common `publishFile` does here, and what each outcome tells a client. */
 import type { Publishing } from '../../../sim/protocol.ts';
+import { isFull } from '../judge/verdicts.ts';
 import type { NewsTypes } from '../types.ts';
 
 export const publishing: Publishing<NewsTypes> = {
@@ -9,7 +10,8 @@ export const publishing: Publishing<NewsTypes> = {
   read(outcome, file, world) {
     if (outcome.kind !== 'news') return { kind: outcome.kind === 'published' ? 'stored' : 'error' };
     const items = outcome.news.filter(({ text }) => text === file);
-    if (items.length === 0) return { kind: 'notFound' };
+    // A result that `readLimit` has cut says nothing about older items.
+    if (items.length === 0) return { kind: isFull(outcome.news, world.config.readLimit) ? 'incomplete' : 'notFound' };
     return {
       kind: 'content',
       isFrom({ publisher, stored }) {
