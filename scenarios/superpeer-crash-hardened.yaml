@@ -1,6 +1,6 @@
 # Shows: a superpeer crashes, and no peer shuts down: its peers fail over to another superpeer and register there.
-# Look at: the six peers of superpeer-2 at 1m. When a keep-alive is refused, they ask the balancer, which may still send
-#   one of them to the dead superpeer. Two seconds later all are registered again, and searches find their files.
+# Look at: the six peers of superpeer-2 at 1m. When a keep-alive is refused, they ask the balancer, which has noticed
+#   the crash, for another one. Two seconds later all are registered again, and searches find their files.
 # Expect: every orphan is registered again within the bound that follows from the configuration, and never at two
 #   superpeers at the same time. superpeer-crash.yaml shows the same crash as described.
 title: A crash, and peers fail over

@@ -1,6 +1,6 @@
 # Shows: two hundred peers and eight superpeers for twenty minutes, with loss, churn, crashes and partitions: no peer is
 #   lost.
-# Look at: the orphaned peers over time. Each crash of a superpeer makes about 24 orphans, which are registered again
+# Look at: the orphaned peers over time. Each crash of a superpeer makes 25 to 50 orphans, which are registered again
 #   within seconds.
 # Expect: no peer shuts down or is registered twice, every incomplete "not found" says so, and soon after the last fault
 #   the indexes are exact. With `--set variant=described` the network slowly dies, because every crash cascades to the
