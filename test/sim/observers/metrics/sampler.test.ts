@@ -41,6 +41,15 @@ describe('gauges', () => {
     expect(run.gaugeReadings.values.has('lines')).toBe(isRead);
   });
 
+  test('have the same readings without curves', () => {
+    const plan = { ...planFor({ durationUs: 10 * SECOND }), isSampleWritten: false };
+    const [full, bare] = [true, false].map((curves) => new Simulation(plan, { curves }));
+    for (const run of [full, bare]) run.runUntil(plan.durationUs);
+    expect([...bare.series.values.keys()]).toEqual(OWN);
+    expect(bare.gaugeReadings.values.get('lines')).toEqual(full.gaugeReadings.values.get('lines'));
+    expect(bare.gaugeReadings.values.get('lines').length).toBeGreaterThan(10);
+  });
+
   test('count nothing before the warm-up has ended, and all events up to its end belong to it', () => {
     const run = new Simulation(
       planFor({ measureFromUs: 10 * MS, actions: [1, 10, 11].map((ms) => does(ms, 0, tell(1, 1))) }),
