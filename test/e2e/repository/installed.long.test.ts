@@ -143,6 +143,17 @@ test('the counter of an install counts unpacked packages, and not their empty fo
   expect(shown).not.toContain('2 of 2');
 });
 
+test.each(['sim', 'dev', 'package', 'prepare'])(
+  'in a new clone, scripts/%s.mjs starts the install before it imports a package',
+  (name) => {
+    const { path, remove } = smallRepository(['scripts', 'loader'], { 'npm.mjs': 'process.exit(7);' });
+    const env = { ...process.env, npm_execpath: join(path, 'npm.mjs'), npm_command: 'pack' };
+    const { status, stderr } = spawnSync(process.execPath, [`scripts/${name}.mjs`], { cwd: path, env });
+    remove();
+    expect(status, String(stderr)).toBe(7);
+  },
+);
+
 test('under Yarn, pnpm or Bun, the install is still done by npm', () => {
   const { path, remove } = smallRepository(['scripts'], {
     'package.json': '{}',
