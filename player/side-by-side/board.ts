@@ -291,7 +291,7 @@ function buildRow(label: string, moment: Moment, { phases, own, plans, hasServer
       ...(requests.length === 0 && nowUs > 0 && plan.workload.length === 0 ? ['No requests so far.'] : []),
       ...own,
       ...earlier.standing,
-      ...faults.crashes.slice(0, MAX_CRASHES).map((crash) => describeVictims(crash, track, hasServers)),
+      ...new Set(faults.crashes.slice(0, MAX_CRASHES).map((crash) => describeVictims(crash, track, hasServers))),
       ...(sides === null && faults.isSingle && earlier.standing.length === 0
         ? describeOutage(requests, faultUs, nowUs)
         : []),

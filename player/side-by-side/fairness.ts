@@ -4,7 +4,7 @@
  */
 import { dequal } from 'dequal';
 import { indices } from '../../sim/base/collections.ts';
-import type { Simulation } from '../../sim/index.ts';
+import type { Plan, Simulation } from '../../sim/index.ts';
 import type { Firing } from '../../sim/observers/recovery/fault-log.ts';
 import { findSide, type Split } from '../../sim/observers/recovery/splits.ts';
 import type { Track, TrackedRequest } from './track.ts';
@@ -102,5 +102,13 @@ function describeFiring({ fault, kind, targets, began, isOfNetwork }: Firing, si
   const victims = new Set(targets.map((address) => world.process(address)[hitsHosts ? 'host' : 'name']));
   const split = isOfNetwork ? observers.splits.list.findLast(({ sinceUs }) => sinceUs === began.us) : undefined;
   const sides = split && listHostsBySide(split, simulation);
-  return { atUs: began.us, parts: [kind, sides ?? [...victims].sort(), isOfNetwork ? faults[fault].label : null] };
+  const settings = isOfNetwork ? faults[fault].label : readSettings(fault, plan);
+  return { atUs: began.us, parts: [kind, sides ?? [...victims].sort(), settings] };
+}
+
+/** How long and how hard a fault of the scenario hits, without how it chooses its victims. Null for churn and for the user's faults. */
+function readSettings(fault: number, { actions, faultRates }: Plan): unknown {
+  const planned = actions[fault] ?? faultRates[fault - actions.length];
+  if (planned === undefined || planned.action.kind === 'join') return null;
+  return { ...planned.action, who: null, guard: null };
 }

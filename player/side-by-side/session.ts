@@ -109,7 +109,7 @@ export class SideBySide {
 
   /** Those that all runs have, for a fault in all of them. */
   listHosts(): readonly HostRow[] {
-    return this.step < 0 ? [] : listHosts(this.runs.tracks.map(({ simulation }) => simulation));
+    return this.step < 0 ? [] : listHosts(this.runs.tracks, this.step);
   }
 
   act(action: SideBySideAction): void {

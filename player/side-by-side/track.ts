@@ -70,6 +70,8 @@ export class Track {
   readonly requests: TrackedRequest[] = [];
   /** One for each step that the run has passed; null before the first split. */
   readonly readings: (SplitReading | null)[] = [];
+  /** For each of those steps: how many processes had been started. */
+  readonly sizes: number[] = [];
   /** For each crash of a host, by its moment. */
   private readonly censuses = new Map<Firing['began'], Census>();
   private readonly limitUs: number;
@@ -90,12 +92,13 @@ export class Track {
   advance(timeUs: number, isTimeUp: () => boolean): boolean {
     while (this.simulation.runUntil(Math.min(timeUs, this.limitUs), SLICE) >= SLICE) if (isTimeUp()) return false;
     this.readings.push(this.read());
+    this.sizes.push(this.simulation.world.size);
     return true;
   }
 
-  /** Carries out the action at the last step. @returns whether it has changed anything. */
-  inject({ action, label }: TimedInjection): boolean {
-    if (this.simulation.contractViolation !== null) return false;
+  /** Carries out the action at the last step, unless the run has ended before. @returns whether it has changed anything. */
+  inject({ action, label, timeUs }: TimedInjection): boolean {
+    if (this.simulation.contractViolation !== null || timeUs > this.limitUs) return false;
     const { changed, lasts } = this.simulation.inject(action, label);
     this.readings[this.readings.length - 1] = this.read();
     return changed > 0 || lasts;

@@ -1,6 +1,7 @@
 /** A fault in all runs at once. It names hosts, because only they are the same in all systems. */
-import type { Action, Simulation } from '../../sim/index.ts';
+import type { Action } from '../../sim/index.ts';
 import { listProcesses } from './fairness.ts';
+import type { Track } from './track.ts';
 
 export type HostFault = 'crash' | 'restart' | 'partition' | 'heal';
 
@@ -12,9 +13,11 @@ export interface HostRow {
   readonly own: readonly (readonly string[])[];
 }
 
-/** The hosts that all runs have. */
-export function listHosts(simulations: readonly Simulation[]): readonly HostRow[] {
-  const byRun = simulations.map((simulation) => Map.groupBy(listProcesses(simulation), ({ host }) => host));
+/** The hosts that all runs have at that step. */
+export function listHosts(tracks: readonly Track[], step: number): readonly HostRow[] {
+  const byRun = tracks.map(({ simulation, sizes }) =>
+    Map.groupBy(listProcesses(simulation).slice(0, sizes[step]), ({ host }) => host),
+  );
   return [...byRun[0].keys()].flatMap((host) => {
     const names = byRun.map((hosts) => hosts.get(host)?.map(({ name }) => name) ?? []);
     if (names.some(({ length }) => length === 0)) return [];

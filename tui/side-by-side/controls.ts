@@ -161,7 +161,7 @@ export class SideBySideControls {
     session.act({ kind: 'pause' });
     session.stop();
     const run = options.experiment.runs[selected];
-    const { injections } = session.runs;
+    const injections = session.runs.injections.filter(({ timeUs }) => timeUs <= run.limitUs);
     this.opened = new Controls({
       ...options,
       ...run,

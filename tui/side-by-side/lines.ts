@@ -8,7 +8,7 @@ import { formatDuration } from '../../sim/base/time.ts';
 import { CLASS_NAMES, ENDED_CLASSES } from '../../sim/report/requests.ts';
 import { type Line, muted, plain, spansWidth, strong, styled, warn, wrapSpans } from '../screen/spans.ts';
 import { ACCENT, BAD, bold, GOOD, inverted, MUTED, PLAIN, type Span, STRONG } from '../screen/style.ts';
-import { pad, widthOf, wrap, wrapWithin } from '../screen/width.ts';
+import { clipAmong, pad, widthOf, wrap, wrapWithin } from '../screen/width.ts';
 
 /** A label, with the cursor before it. Longer ones are cut. */
 const LABEL_COLUMNS = { least: 11, most: 22 };
@@ -87,9 +87,11 @@ export class BoardLines {
   /** @param rows the most that it may take. It takes at least one for each strip. */
   drawRow(row: BoardRow, isSelected: boolean, rows = Infinity): readonly Line[] {
     const { labelColumns } = this;
+    const labels = this.board.rows.map((each) => each.label);
+    const name = clipAmong(row.label, labels, labelColumns - 1);
     const label = [
       strong(isSelected ? '▸' : ' '),
-      styled(pad(row.label, labelColumns - 1), isSelected ? inverted(STRONG) : STRONG),
+      styled(pad(name, labelColumns - 1), isSelected ? inverted(STRONG) : STRONG),
     ];
     const variant = [muted(pad(row.variant === '' ? '' : `(${row.variant})`, labelColumns))];
     const blank = [plain(' '.repeat(labelColumns))];

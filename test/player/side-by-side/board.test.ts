@@ -114,6 +114,12 @@ test('a crash is told with the peers that ran then, whoever left before or joins
   expect(at().rows[0].facts).toContain('west-2 ran 1 of its 3 peers.');
 });
 
+test('a host that crashes again is told once', () => {
+  const crash = (at: string) => `{ at: ${at}, crashHost: { nodes: west-2, restart: 2s } }`;
+  const { facts } = play({ chord: [`faults=[${crash('12s')}, ${crash('20s')}]`] }).at().rows[0];
+  expect(facts.filter((fact) => fact.startsWith('west-2 ran'))).toEqual(['west-2 ran 1 of its 4 peers.']);
+});
+
 test('a row says which failures were there before the fault, and for which files', () => {
   const gossip = ['system=gossip', 'config={ t1: 500ms, t2: 250ms }', 'workload.1.request.latest=12'];
   const { facts } = play({ gossip: [...gossip, 'faults={ at: 25s, crashHost: west-2 }'] }).at().rows[0];
@@ -144,6 +150,24 @@ test.each([
     ['faults={ at: 12s, crash: ana }'],
     ['faults={ at: 12s, crash: ben }'],
     /^The faults differ from 0:12 on\./,
+  ],
+  [
+    'a longer pause',
+    ['faults={ at: 12s, pause: { nodes: ana, for: 2s } }'],
+    ['faults={ at: 12s, pause: { nodes: ana, for: 9s } }'],
+    /^The faults differ from 0:12 on\./,
+  ],
+  [
+    'a later restart',
+    ['faults={ at: 12s, crashHost: { nodes: west-1, restart: 2s } }'],
+    ['faults={ at: 12s, crashHost: { nodes: west-1, restart: 9s } }'],
+    /^The faults differ from 0:12 on\./,
+  ],
+  [
+    'nothing for the same host by another name',
+    ['faults={ at: 12s, crashHost: west-1 }'],
+    ['faults={ at: 12s, crashHost: ana }'],
+    /^Same hosts, faults and requests/,
   ],
   ['a fault in one run', [], ['faults={ at: 15s, crash: ben }'], /^The faults differ from 0:15 on\./],
   ['other sides', [PARTITION], [PARTITION.replace(', east-2', '')], /^The faults differ from 0:12 on\./],

@@ -5,9 +5,9 @@ import { Simulation } from '../../../sim/index.ts';
 import { TestClock } from '../../support/ui/clock.ts';
 import { createExperiment } from './experiments.ts';
 
-const experiment = createExperiment({ chord: [], gossip: ['system=gossip'] });
+const TWO_SYSTEMS = createExperiment({ chord: [], gossip: ['system=gossip'] });
 
-function open() {
+function open(experiment = TWO_SYSTEMS) {
   const clock = new TestClock();
   const fail = (error: unknown) => {
     throw error;
@@ -62,7 +62,7 @@ test('a fault gives the same runs, whether or not the user had looked ahead', ()
 test('undo takes back the faults of the user', () => {
   const { act, listFingerprints } = open();
   const playAlone = (run: number) => {
-    const simulation = new Simulation(experiment.runs[run].plan);
+    const simulation = new Simulation(TWO_SYSTEMS.runs[run].plan);
     simulation.run();
     return simulation.fingerprint;
   };
@@ -76,4 +76,19 @@ test('undo takes back the faults of the user', () => {
 test('an action that changes nothing says so, and does not count as a fault', () => {
   const { notice, hasInjections } = open().act(goTo(15), { kind: 'whatIf', fault: 'heal', hosts: [] });
   expect([notice, hasInjections]).toEqual(['Nothing changed: heal.', false]);
+});
+
+test('a fault leaves a run alone that has ended before', () => {
+  const { act } = open(createExperiment({ short: ['duration=15s'], long: [] }));
+  const { board } = act(goTo(25), CRASH);
+  expect(board?.rows.map(({ facts }) => facts.filter((fact) => fact.includes('crashed: ')))).toEqual([
+    [],
+    ['At 0:25, 1 of 4 hosts crashed: west-1.'],
+  ]);
+});
+
+test('a host that joins later is not offered for a fault, although the user has looked ahead', () => {
+  const { act, session } = open(createExperiment({ chord: ['script={ at: 20s, join: 2 }'] }));
+  const countHostsAt = (seconds: number) => act(goTo(seconds)) && session.listHosts().length;
+  expect([25, 15].map(countHostsAt)).toEqual([6, 4]);
 });

@@ -9,9 +9,9 @@ import { SideBySideScreen } from '../../../tui/side-by-side/screen.tsx';
 import { createExperiment, PARTITION } from '../../player/side-by-side/experiments.ts';
 import { TestClock } from '../../support/ui/clock.ts';
 
-const experiment = createExperiment({ chord: [PARTITION], gossip: ['system=gossip', PARTITION] });
+const TWO_SYSTEMS = createExperiment({ chord: [PARTITION], gossip: ['system=gossip', PARTITION] });
 
-function open(size = { columns: 80, rows: 24 }, ascii = false) {
+function open(size = { columns: 80, rows: 24 }, ascii = false, experiment = TWO_SYSTEMS) {
   const clock = new TestClock();
   const fail = (error: unknown) => {
     throw error;
@@ -125,4 +125,15 @@ test('rows that do not fit scroll with the selection, and the screen says so', (
   const { press } = open({ columns: 80, rows: 9 });
   expect(press()).toMatch(/▸chord.*1 more/s);
   expect(press('down')).toMatch(/▸gossip.*1 more/s);
+});
+
+test('a run that had ended before a fault opens without it', () => {
+  const { controls, press } = open(undefined, false, createExperiment({ short: ['duration=15s'], long: [] }));
+  press('x', 'c', 'enter');
+  expect(controls.opened?.session.player.isOnBranch).toBe(false);
+});
+
+test('a label that is too long keeps the part in which it differs', () => {
+  const labels = { 'comparison, 100ms, 16 nodes, 1%': [], 'comparison, 100ms, 16 nodes, 5%': [] };
+  expect(open(undefined, false, createExperiment(labels)).press()).toMatch(/nodes, 1% .*nodes, 5% /s);
 });

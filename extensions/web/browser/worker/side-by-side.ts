@@ -57,6 +57,8 @@ export function listCommonHosts(_: object, { sideBySide }: WorkerState): readonl
 
 /** For an opened run. The rows keep these faults, so they are no unsaved work of that run. */
 export function inheritFaults({ injections }: Pick<SideBySideFrame, 'injections'>, state: WorkerState): void {
-  state.session?.act({ kind: 'repeat', injections });
+  const endUs = state.session?.player.limitUs ?? 0;
+  const own = injections.filter(({ timeUs }) => timeUs <= endUs);
+  if (own.length > 0) state.session?.act({ kind: 'repeat', injections: own });
   state.savedWork?.update('all branches');
 }
