@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { arrangePicture, findNodeAt } from '../../../../tui/picture/picture.ts';
 import { at, openScenario, SMALL } from '../../../support/ui/open-scenario.ts';
@@ -61,4 +62,11 @@ it('selects the crashed peer whose cross is clicked, although idle peers share i
   const clicked = crosses.map((cell) => findNodeAt(view(), dashboard.getSnapshot().ui, room, cell));
   expect(crosses.length).toBeGreaterThan(12);
   expect(clicked.filter((address) => view().peers[address].status !== 'down')).toEqual([]);
+});
+
+it('draws no short referrals beside a close-up, where they would crowd around the key', () => {
+  const { press, screen } = openScenario(readFileSync('scenarios/chord-churn.yaml', 'utf8'), { size: SMALL });
+  press(...at('58s'));
+  expect(screen()).toMatch(/n25: download.*Close-up/s);
+  expect(screen()).not.toContain('△');
 });
