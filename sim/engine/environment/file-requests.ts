@@ -28,6 +28,7 @@ export class FileRequests<P extends ProtocolTypes> extends EnginePart<P> {
   peers: readonly Address[] = [];
   /** The number of processes at time 0. */
   private initialSize = 0;
+  private latest: { readonly last: unknown; readonly byOrigin: Map<ProcessRecord<P>, ProcessRecord<P>> } | null = null;
 
   begin(): void {
     const { members, processes } = this.engine;
@@ -47,9 +48,17 @@ export class FileRequests<P extends ProtocolTypes> extends EnginePart<P> {
 
   /** The process of a peer of time 0 now: itself, or its latest replacement by churn. */
   findCurrent(peer: Address): ProcessRecord<P> {
+    const first = this.engine.processes[peer];
+    return first.live ? first : (this.mapToLatest().get(first) ?? first);
+  }
+
+  /** One request may ask for all peers, so the map is kept until a process is added, or a restore removes one. */
+  private mapToLatest(): ReadonlyMap<ProcessRecord<P>, ProcessRecord<P>> {
     const { members, processes } = this.engine;
-    const first = processes[peer];
-    return first.live ? first : (processes.findLast(({ address }) => members.originOf(address) === first) ?? first);
+    const last = processes.at(-1);
+    if (this.latest === null || this.latest.last !== last)
+      this.latest = { last, byOrigin: new Map(processes.map((each) => [members.originOf(each.address), each])) };
+    return this.latest.byOrigin;
   }
 
   /** The clients of a peer go away with it, unless the process has shut itself down. */
