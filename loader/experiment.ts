@@ -6,15 +6,13 @@ import { Problems } from '../sim/scenario/errors/problem.ts';
 import { formatProblems } from '../sim/scenario/load.ts';
 import type { Plan } from '../sim/scenario/plan.ts';
 import { shareDefaults } from '../sim/scenario/shared-defaults.ts';
-import { asRawMap } from '../sim/scenario/syntax/raw.ts';
-import { rawValueAt, treeFromRaw } from '../sim/scenario/syntax/tree.ts';
-import { combineLevels, type Factor, GRID, type Level, parseFactor, toOverride } from '../sim/scenario/vary/factors.ts';
+import { combineLevels, type Factor, type Level, toOverride } from '../sim/scenario/vary/factors.ts';
 import type { LoadContext } from './context.ts';
 import { chooseScenario } from './find.ts';
 import { type Edits, loadSource, type Source } from './load.ts';
 import { InputError } from './process/errors.ts';
 import { readScenario } from './read.ts';
-import { isRemoval, parseSetting, readScenarioFactors, type VaryOptions, withFactor } from './vary.ts';
+import { isRemoval, isVaried, parseFactors, parseSetting, readScenarioFactors, type VaryOptions } from './vary.ts';
 
 export interface VariedSource extends Source {
   /** Its levels of the factors that have several. */
@@ -41,7 +39,7 @@ export async function loadExperiment(
   context: LoadContext,
 ): Promise<LoadedExperiment> {
   const file = chooseScenario(name, context);
-  const factors = parseFactors(file, options, context);
+  const factors = readFactors(file, options, context);
   const varied = factors.filter(({ levels }) => levels.length > 1);
   const given = options.set ?? [];
   const warned = new Set<string>();
@@ -52,7 +50,7 @@ export async function loadExperiment(
   const load = async (levels: readonly Level[], more: readonly string[] = []): Promise<VariedSource> => {
     const label = levels.flatMap((level, index) => (varied.includes(factors[index]) ? level.label : [])).join(', ');
     const edits = levels.flatMap((level) => level.edits);
-    // The order is that of a study. A named level repeats the edits of `--set` at its end.
+    // The order is that of a study. A named level may repeat edits of `--set` at its end.
     const ofLevels = edits.map(toOverride);
     const first = given.filter((text) => !isRemoval(text) && !ofLevels.includes(text));
     const set = [
@@ -80,8 +78,9 @@ export async function loadExperiment(
       levels: Object.fromEntries(factors.map((factor, index) => [factor.name, levels[index].label])),
     };
   };
-  for (const path of listOverridden(given, factors))
-    warn(`warning: --set ${path} has no effect, because --vary sets ${path} for each run\n`);
+  for (const [path] of given.map(parseSetting))
+    if (isVaried(path, factors))
+      warn(`warning: --set ${path} has no effect, because --vary sets ${path} for each run\n`);
   const combinations = combineLevels(factors);
   const sources: VariedSource[] = [];
   for (const levels of combinations) sources.push(await load(levels));
@@ -93,23 +92,11 @@ export async function loadExperiment(
   return { factors: varied.map((factor) => factor.name), sources, defaults: lines };
 }
 
-/** The paths of `--set` to which a factor gives several values. */
-function listOverridden(given: readonly string[], factors: readonly Factor[]): readonly string[] {
-  const countValues = ({ levels }: Factor, path: string) =>
-    new Set(levels.flatMap(({ edits }) => edits.filter((edit) => edit.path === path).map(toOverride))).size;
-  return given
-    .map((text) => parseSetting(text)[0])
-    .filter((path) => factors.some((factor) => countValues(factor, path) > 1));
-}
-
 /** In the order of a study's edits: a factor that chooses the system comes first. */
-function parseFactors(file: string, options: VaryOptions, { env }: LoadContext): readonly Factor[] {
-  const written = treeFromRaw({ vary: readScenarioFactors(readScenario(file, env, []), file, options) });
+function readFactors(file: string, options: VaryOptions, { env }: LoadContext): readonly Factor[] {
+  const written = readScenarioFactors(readScenario(file, env, []), file, options);
   const problems = new Problems(file);
-  problems.root = (options.vary ?? []).reduce(withFactor, written);
-  const factors = Object.entries(asRawMap(rawValueAt(problems.root, ['vary']))).flatMap(
-    ([name, levels]) => parseFactor(name, levels, GRID, problems) ?? [],
-  );
+  const factors = parseFactors(written, options.vary ?? [], problems);
   if (!problems.none) throw new InputError(formatProblems(problems.sorted(), ''));
   const count = factors.reduce((product, { levels }) => product * levels.length, 1);
   if (count > MAX_RUNS)

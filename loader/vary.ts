@@ -3,15 +3,29 @@
  * values. `--vary system` and `--vary system=chord,news` choose among the levels that the file names.
  */
 
-import { parse } from 'yaml';
 import { mapValues } from '../sim/base/collections.ts';
+import { Problems } from '../sim/scenario/errors/problem.ts';
 import { parseRawScenario } from '../sim/scenario/load.ts';
 import { asRawMap, isRawMap, type RawMap } from '../sim/scenario/syntax/raw.ts';
-import { mapTree, rawValueAt, type Tree, treeFromRaw, type ValueSource } from '../sim/scenario/syntax/tree.ts';
-import { isShortVersion } from '../sim/scenario/syntax/yaml.ts';
-import { removesEntry, SCENARIO_FACTOR } from '../sim/scenario/vary/factors.ts';
+import {
+  mapTree,
+  rawValueAt,
+  type Tree,
+  toRawValue,
+  treeFromRaw,
+  type ValueSource,
+} from '../sim/scenario/syntax/tree.ts';
+import { treeFromOverride } from '../sim/scenario/syntax/yaml.ts';
+import {
+  type Factor,
+  GRID,
+  parseFactor,
+  removesEntry,
+  SCENARIO_FACTOR,
+  toOverride,
+} from '../sim/scenario/vary/factors.ts';
 import { isRange } from '../sim/scenario/vary/range.ts';
-import { invalidOption } from './process/errors.ts';
+import { InputError, invalidOption } from './process/errors.ts';
 
 export interface VaryOptions {
   readonly vary?: readonly string[] | undefined;
@@ -20,8 +34,17 @@ export interface VaryOptions {
 
 const nameFactor = (option: string) => option.split('=')[0].trim();
 
+/** The tree with these options. @throws InputError if two of them give one factor different levels. */
+export function withFactors(root: Tree, options: readonly string[]): Tree {
+  const byFactor = Map.groupBy(options, (text) => locateLevels(root, nameFactor(text)).join('.'));
+  const repeated = byFactor.values().find((same) => new Set(same.map((text) => text.replace(/^[^=]*/, ''))).size > 1);
+  if (repeated === undefined) return options.reduce(withFactor, root);
+  const name = nameFactor(repeated[0]);
+  throw new InputError(`--vary ${name} is given twice\n  hint: list all its levels in one option: --vary ${name}=a,b`);
+}
+
 /** Adds a factor under `vary`, or replaces its levels. Where levels have labels, the option selects among them. */
-export function withFactor(root: Tree, text: string): Tree {
+function withFactor(root: Tree, text: string): Tree {
   const path = locateLevels(root, nameFactor(text));
   const written = rawValueAt(root, path);
   if (written !== undefined && !text.includes('=')) return root;
@@ -43,26 +66,55 @@ function locateLevels(root: Tree, name: string): readonly string[] {
 }
 
 /**
- * Those factors of a scenario that the options name, with all their levels. A named level ends with the
- * edits of `--set`, because it is part of the file, which that option overrides.
+ * Those factors of a scenario that the options name, with all their levels. A named level is part of the
+ * file, so `--set` overrides it, but not in what a factor varies: two labels would then name the same run.
  * @throws InputError for a factor or a level that the scenario does not have.
  */
 export function readScenarioFactors(text: string, file: string, { vary = [], set = [] }: VaryOptions): RawMap {
   const raw = parseRawScenario(text, { file });
   // Loading the scenario reports what is wrong with it.
   const written = raw.ok ? asRawMap(asRawMap(raw.scenario).vary) : {};
-  // The removal of an entry must happen only once, and comes after all levels anyway.
-  const edits = Object.fromEntries(set.filter((text) => !isRemoval(text)).map(parseSetting));
-  const chosen = vary.flatMap((option) => {
+  const named = vary.flatMap((option) => {
     const name = nameFactor(option);
     const levels = Object.hasOwn(written, name) ? written[name] : undefined;
     if (raw.ok && levels === undefined && !option.includes('='))
       throw invalidOption('--vary', option, ['path=value,value', ...Object.keys(written)].join(', or '));
-    if (!hasLabels(levels)) return levels === undefined ? [] : [[name, levels] as const];
-    checkLabels(option, Object.keys(levels));
-    return [[name, mapValues(levels, (level) => ({ ...asRawMap(level), ...edits }))] as const];
+    if (hasLabels(levels)) checkLabels(option, Object.keys(levels));
+    return levels === undefined ? [] : [[name, levels] as const];
   });
-  return Object.fromEntries(chosen);
+  const chosen = Object.fromEntries(named);
+  const factors = parseFactors(chosen, vary, new Problems(file));
+  // The removal of an entry must happen only once, and comes after all levels anyway.
+  const edits = set
+    .filter((text) => !isRemoval(text))
+    .map(parseSetting)
+    .filter(([path]) => !isVaried(path, factors));
+  return mapValues(chosen, (levels) =>
+    hasLabels(levels) ? mapValues(levels, (level) => withEdits(asRawMap(level), edits)) : levels,
+  );
+}
+
+/** The factors of a scenario, with the levels that the options choose. */
+export function parseFactors(written: RawMap, options: readonly string[], problems: Problems): readonly Factor[] {
+  problems.root = withFactors(treeFromRaw({ vary: written }), options);
+  return Object.entries(asRawMap(rawValueAt(problems.root, ['vary']))).flatMap(
+    ([name, levels]) => parseFactor(name, levels, GRID, problems) ?? [],
+  );
+}
+
+/** Whether one of the factors gives this setting several values. */
+export function isVaried(path: string, factors: readonly Factor[]): boolean {
+  return factors.some(({ levels }) => {
+    const own = levels.flatMap(({ edits }) => edits.filter((edit) => edit.path === path));
+    return new Set(own.map(toOverride)).size > 1;
+  });
+}
+
+/** The level ends with those edits that it could undo. */
+function withEdits(level: RawMap, edits: readonly (readonly [string, unknown])[]): RawMap {
+  const sectionOf = (path: string) => path.split('.')[0];
+  const sections = Object.keys(level).map(sectionOf);
+  return { ...level, ...Object.fromEntries(edits.filter(([path]) => sections.includes(sectionOf(path)))) };
 }
 
 /** Whether this `--set` removes an entry of a list. */
@@ -115,12 +167,10 @@ const parseLevels: Read = (option, written) => {
   return parseValue(option, text.startsWith('{') ? text : `[${text}]`);
 };
 
+/** As in a scenario, so a name such as `0010` stays text. @param option with its path, if it has one. */
 export const parseValue: Read = (option, text) => {
-  try {
-    // The failsafe schema reads each value as text.
-    const hasShortVersion = text.match(/[\d.]+/g)?.some((word) => isShortVersion(option.split(' ')[1] ?? '', word));
-    return parse(text, { schema: hasShortVersion ? 'failsafe' : 'core' });
-  } catch (error) {
-    throw invalidOption(option, text, `YAML: ${(error as Error).message}`);
-  }
+  const problems = new Problems(option);
+  const tree = treeFromOverride(text, option.replace(/^\S+\s*/, '').trim(), problems);
+  if (tree !== null) return toRawValue(tree);
+  throw invalidOption(option, text, `YAML: ${problems.sorted()[0].expected.replace(/^not YAML: /, '')}`);
 };

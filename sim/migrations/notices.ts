@@ -44,7 +44,7 @@ export function describeEarlierSeed(seed: number | undefined, release: string | 
   if (release === undefined)
     return seed === undefined
       ? null
-      : 'A "seed" may draw another run in each release: add the "version" in which it failed.';
+      : `A "seed" may draw another run in each release: add the release in which you chose it, as in "version: '${THIS_RELEASE}'".`;
   if (!isEarlier(release) && !isEarlier(THIS_RELEASE, release)) return null;
   const seeds = seed === undefined ? 'each seed' : `seed ${seed}`;
   return `This is release ${THIS_RELEASE}, so ${seeds} may draw another run than in release ${release}. For a regression test, pass the saved scenario of the failure to simulate.`;

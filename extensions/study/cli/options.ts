@@ -1,6 +1,6 @@
 /** Applies the options of `study` to its file. An option overrides only what it names. Values are YAML. */
 import { isDeepStrictEqual } from 'node:util';
-import { parseSetting, parseValue, put, withFactor } from '../../../loader/vary.ts';
+import { parseSetting, parseValue, put, withFactors } from '../../../loader/vary.ts';
 import { isRawMap } from '../../../sim/scenario/syntax/raw.ts';
 import { childOf, rawValueAt, type Tree, withoutTree } from '../../../sim/scenario/syntax/tree.ts';
 import type { Study } from '../study.ts';
@@ -10,7 +10,7 @@ export type StudyOverrides = Pick<StudyOptions, 'vary' | 'measure' | 'repeat' | 
 
 export function withOptions(root: Tree, { vary = [], set = [], measure, repeat }: StudyOverrides): Tree {
   if (root.kind !== 'map') return root;
-  let tree = set.reduce(withSetting, vary.reduce(withFactor, root));
+  let tree = set.reduce(withSetting, withFactors(root, vary));
   if (measure !== undefined) {
     const hasTimes = childOf(root, 'measure')?.kind === 'map';
     tree = put(tree, hasTimes ? ['measure', 'metrics'] : ['measure'], measure, '--measure');

@@ -42,7 +42,7 @@ export function treeFromOverride(text: string, path: string, problems: Problems)
 }
 
 /** Whether this is a version such as `0.10` in a scenario or a study. YAML would read the number 0.1. */
-export function isShortVersion(path: string, written: string): boolean {
+function isShortVersion(path: string, written: string): boolean {
   return /^\d+\.\d+0$/.test(written) && /^((scenario\..+\.)?set\.|vary\.)?version(\.\d+)?$/.test(path);
 }
 
@@ -52,7 +52,9 @@ const PADDED = /^0\d+$/;
 /** Whether a word that would be another text as a number, such as `0010` or `1E3`, is always text here. */
 function isText(path: Path, written: string): boolean {
   const isPadded = PADDED.test(written) && path.at(-1) !== 'seed';
-  return isPadded || holdsName(path) || isShortVersion(pathText(path), written);
+  // A key of `set` or `vary` is a whole path.
+  const keys = path.flatMap<PropertyKey>((key) => (typeof key === 'string' ? key.split('.') : key));
+  return isPadded || holdsName(keys) || isShortVersion(pathText(path), written);
 }
 
 /** Later syntax errors mostly follow from the first. */

@@ -53,6 +53,16 @@ test('--set removes an entry of a list once, and warns where a factor overrides 
   expect(err).toContain('--set config.successors has no effect');
 });
 
+test.each([
+  ['--vary fault --set faults=[]', 'faults'],
+  ['--vary size --vary system=ring --vary fault=crash --set config.successors=5', 'config.successors'],
+])('with %s, the levels keep their difference', async (options, path) => {
+  const { out, err } = await run(...options.split(' '), '--json');
+  const [one, other] = JSON.parse(out).runs.map(({ report }) => report.run.fingerprint);
+  expect(one).not.toBe(other);
+  expect(err).toContain(`--set ${path} has no effect`);
+});
+
 test('the runs of two networks have the same derived timeouts', async () => {
   const { runs, defaults } = await readJson('--vary', 'network.latency=10ms,900ms');
   expect(defaults.join(' ')).toMatch(/rpcTimeout/s);
@@ -76,6 +86,7 @@ test.each([
   ['--vary fault=crsh', 'expected one of none, crash'],
   ['--vary config.successors=2,many', 'in the run "many"'],
   ['--vary config.sucessors=2,3', '--vary config.sucessors: found unknown key'],
+  ['--vary fault=none --vary fault=crash', '--vary fault is given twice'],
   ['--vary seed=1..13', 'expected at most 12'],
   ['--vary system --trace t.ndjson', 'choose one, as with --vary system=ring'],
 ])('%s is refused', async (options, message) => {

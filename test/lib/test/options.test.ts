@@ -69,3 +69,15 @@ test('churn without an end stops at the calm phase, if a deadline must follow it
   expect(endUs({ eventually: ['ideal ring'], calm: '40s' })).toBe(40e6);
   expect(endUs({ always: ['at most one ring'], duration: '2m' })).toBeGreaterThan(40e6);
 });
+
+test.each([{ churn: { joins: '6/min', from: '40s' } }, { writes: { upload: { rate: '1/s', from: '40s' } } }])(
+  'the default calm phase follows the start of %j',
+  (late) => {
+    const { base } = loadVariations(chord, { nodes: 4, eventually: ['ideal ring'], ...late }, Error);
+    expect(base.scenario.network).toEqual({ calm: '1m10s' });
+  },
+);
+
+test('an empty entry of churn is reported with its path', () => {
+  expect(() => loadVariations(chord, { churn: [null], eventually: ['ideal ring'] }, Error)).toThrow('fuzz: churn.0');
+});

@@ -3,6 +3,9 @@ import { stringify } from 'yaml';
 import { loadStudy } from '../../../../extensions/study/cli/load.ts';
 import { describeIgnoredOptions, type StudyOverrides } from '../../../../extensions/study/cli/options.ts';
 import { Results } from '../../../../extensions/study/results.ts';
+import { Problems } from '../../../../sim/scenario/errors/problem.ts';
+import { rawValueAt } from '../../../../sim/scenario/syntax/tree.ts';
+import { treeFromYaml } from '../../../../sim/scenario/syntax/yaml.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
 import { fc, test } from '../../../support/property.ts';
@@ -80,5 +83,16 @@ test.each([
 
 test('--set and --vary read `version=0.10` as the version 0.10, and not as the number 0.1', async () => {
   expect((await load({ set: ['version=0.10'] })).plain.set.version).toBe('0.10');
-  expect((await load({ vary: ['version=0.9,0.10'] })).plain.vary.version).toEqual(['0.9', '0.10']);
+  expect((await load({ vary: ['version=0.9,0.10'] })).plain.vary.version.map(String)).toEqual(['0.9', '0.10']);
+});
+
+test('a name stays the text that was typed, in options and in the file', async () => {
+  expect((await load({ set: ['title=0010'] })).plain.set.title).toBe('0010');
+  expect((await load({ vary: ['title=1E3,1.10'] })).plain.vary.title).toEqual(['1E3', '1.10']);
+  const study = 'vary: { script.upload.file: [1E3, 1.10] }\n';
+  expect(rawValueAt(treeFromYaml(study, new Problems('')), ['vary', 'script.upload.file'])).toEqual(['1E3', '1.10']);
+});
+
+test('a factor that two options give other levels is refused, under any of its names', async () => {
+  await expect(load({ vary: ['beat=1s', 'config.beat=2s'] })).rejects.toThrow('--vary beat is given twice');
 });
