@@ -27,6 +27,12 @@ test('Plumtree meets the expectations of its scenario', async () => {
   expect(code).toBe(0);
 });
 
+test('nodes that join later do not lower the reliability of earlier broadcasts', async () => {
+  const set = ['--set', 'faults={ at: 50s, join: 8 }', '--set', 'expect={ reliability: 100% }'];
+  const { code } = await sim([join(EXAMPLES, 'plumtree/plumtree.yaml'), ...set], { systems });
+  expect(code).toBe(0);
+});
+
 test('the guide quotes the example of two layers', () => {
   const [, section] = /## Stack two protocols(.*?)\n## /s.exec(readFileSync('docs/how-to/write-a-protocol.md', 'utf8'));
   const sources = ['peer', 'plumtree'].map((file) => readFileSync(`docs/examples/plumtree/${file}.ts`, 'utf8')).join();
