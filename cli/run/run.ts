@@ -26,7 +26,8 @@ async function runVaried(file: string, options: RunOptions, shell: Shell): Promi
   const { loadExperiment } = await import('../../loader/experiment.ts');
   const loaded = await loadExperiment(file, options, shell);
   if (loaded.sources.length > 1) return (await import('./side-by-side.ts')).runSideBySide(loaded, options, shell);
-  const { vary: _, ...others } = options;
+  const { vary: _, seed: __, ...others } = options;
   const [source] = loaded.sources;
-  return run([source.path], { ...others, set: [...source.overrides] }, shell);
+  const seed = source.seed === undefined ? {} : { seed: source.seed };
+  return run([source.path], { ...others, ...seed, set: [...source.overrides] }, shell);
 }

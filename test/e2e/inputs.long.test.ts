@@ -15,7 +15,8 @@ const FILES = {
   'data.yaml': 'system: chord\nnodes: 2\nduration: 1s\nnetwork: { matrix: { file: delays.csv } }\n',
   'clash.yaml': 'system: chord\nnodes: 2\nduration: 1s\nnetwork: { matrix: { file: results.csv } }\n',
   'own.yaml': 'system: own\nnodes: 1\nduration: 1s\n',
-  'tsconfig.json': '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }',
+  'tsconfig.json': '{ "extends": "./base.json" }',
+  'base.json': '{ "compilerOptions": { "paths": { "@/*": ["./*"] } } }',
   'name.ts': "export const name = 'own';\n",
   'system.ts': `import { hosted } from 'peerscope/hosted';
     import { defineSystem } from 'peerscope/protocol';
@@ -33,6 +34,7 @@ test.each([
   ['the module of a system', 'own.yaml --systems system.ts --trace system.ts', 'system.ts'],
   ['what that module imports', 'own.yaml --systems system.ts --record name.ts', 'name.ts'],
   ['the aliases of its imports', 'own.yaml --systems system.ts --trace tsconfig.json', 'tsconfig.json'],
+  ['what their file extends', 'own.yaml --systems system.ts --trace base.json', 'base.json'],
   ['what hosted code imports', 'own.yaml --systems system.ts --trace start.mjs', 'start.mjs'],
 ])('%s stays as it is', async (_, line, file) => {
   const { code, out, err } = await simProcess([...line.split(' '), '--force'], undefined, '', folder);

@@ -49,7 +49,9 @@ function planBuild(path: string) {
   const { mains, helpers } = listSources(folder);
   const main = isFolder ? chooseMain(folder, mains) : basename(path);
   const toolchain = findToolchain(folder);
-  for (const name of fs.globSync(['**/*.go', 'go.{mod,sum}'], { cwd: folder })) noteInput(join(folder, name));
+  // Only a module has packages in subfolders. A lone program may lie in a huge folder, such as the user's home.
+  const patterns = toolchain.isInModule ? ['**/*.go', 'go.{mod,sum}'] : ['*.go'];
+  for (const name of fs.globSync(patterns, { cwd: folder })) noteInput(join(folder, name));
   // A folder of exercises has several programs, and its other files may belong to any of them.
   const isOnlyProgram = mains.length === 1 && mains[0] === main;
   const together = [main, ...helpers.filter((file) => file !== main)];

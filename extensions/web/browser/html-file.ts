@@ -27,6 +27,8 @@ export async function saveHtmlFile(readRun: () => RunData | Promise<RunData>, na
 /** Whether this HTML file has the run. The values of its controls are in the URL. */
 export function isInDocument(run: RunData): boolean {
   const own = JSON.parse(document.getElementById('run')?.textContent ?? 'null') as RunData | null;
+  // Its URL opens all runs side by side, and not one of them.
+  if (own?.experiments !== undefined) return false;
   if (own?.parts?.some(({ recording }) => recording === run.recording)) return true;
   if (own === null || own.recording !== null || run.recording !== null) return own?.recording === run.recording;
   return own.scenario.text === run.scenario.text && own.seed === run.seed;

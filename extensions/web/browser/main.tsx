@@ -72,8 +72,10 @@ async function start(): Promise<void> {
   if (here !== null && !hasRunInUrl()) {
     const embedded = JSON.parse(here) as RunData;
     const { experiments } = embedded;
-    if (experiments !== undefined)
+    if (experiments !== undefined) {
+      addEventListener('hashchange', () => location.reload());
       return draw(() => <SideBySidePage workerUrl={workerUrl} run={embedded} experiments={experiments} />);
+    }
     const session = show(applyUrlOverrides(embedded));
     goToTimeInUrl(session);
     addEventListener('hashchange', () => (hasRunInUrl() ? location.reload() : goToTimeInUrl(session)));

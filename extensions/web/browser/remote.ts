@@ -6,7 +6,7 @@ import type { SessionAction } from '../../../player/action.ts';
 import type { RunData } from '../../../player/run-data.ts';
 import type { SubmissionDetails } from '../../../sim/recording/recording.ts';
 import { download } from './download.ts';
-import { loadWork } from './lesson/progress.ts';
+import { recallWork } from './lesson/progress.ts';
 import type { TextFile } from './worker/downloads.ts';
 import type { Outline } from './worker/outline.ts';
 import type { PageState } from './worker/page-state.ts';
@@ -186,7 +186,7 @@ export class RemoteSession {
       const { scenario, settings, playable, submission } = opened;
       if (worker === this.worker) this.change({ run: { ...run, scenario, ...settings }, playable, submission });
     };
-    worker.call({ kind: 'open', run, progress: loadWork() }, onUpdate).catch((error) => this.fail(worker, error));
+    worker.call({ kind: 'open', run, progress: recallWork() }, onUpdate).catch((error) => this.fail(worker, error));
     for (const action of actions) this.send(worker, { kind: 'act', action });
   }
 

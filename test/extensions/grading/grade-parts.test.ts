@@ -1,11 +1,12 @@
 /** A lesson of several parts is submitted and graded as one. */
-import { mkdtempSync, readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { saveProgress } from '../../../cli/lesson/progress.ts';
 import { createAssignments } from '../../../extensions/grading/assignments.ts';
 import { loadAssignments } from '../../../extensions/grading/cli/assignments.ts';
 import { createFileGrader } from '../../../extensions/grading/homework/grade-file.ts';
+import { readAssignments } from '../../../extensions/web/browser/worker/grading.ts';
 import { createLesson } from '../../../player/lesson/lesson.ts';
 import { NO_PROGRESS, type StudentProgress } from '../../../sim/recording/lesson/progress.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
@@ -66,6 +67,18 @@ test("one of the teacher's files names the whole lesson", async () => {
   const { recording } = await submit('lessons/second.recording', RIGHT, RIGHT);
   const assignments = loadAssignments(join(folder, 'lessons/first.recording'), {});
   expect(await grade(recording, assignments)).toMatchObject({ check: 'ok', answers: grades('first try', 'first try') });
+});
+
+test("the teacher's HTML file has the whole lesson, in a terminal and in a browser", async () => {
+  const { recording } = await submit('lessons/second.recording', RIGHT, RIGHT);
+  const parts = Object.entries({ first, second }).map(([name, part]) => ({ name, recording: recordingText(part) }));
+  const run = JSON.stringify({ format: 1, recording: parts[0].recording, parts });
+  const file = join(folder, 'lesson.html');
+  writeFileSync(file, `<!doctype html><script type="application/json" id="run">${run}</script>`);
+  const site = createAssignments([], false);
+  const inBrowser = readAssignments({ files: [{ file, bytes: readFileSync(file) }], site });
+  for (const assignments of [loadAssignments(file, {}), inBrowser])
+    expect(await grade(recording, assignments)).toMatchObject({ check: 'ok', remarks: [] });
 });
 
 test('a submission that is submitted again keeps its other parts', async () => {

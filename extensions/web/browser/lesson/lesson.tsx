@@ -96,12 +96,12 @@ function Caption({ page: { nowUs, scene } }: Pick<LessonProps, 'page'>) {
 }
 
 /** Stores the student's progress. */
-function useProgress({ id, work }: LessonView, isOwn: boolean, act: Act): void {
+function useProgress({ id, work, answered, tries }: LessonView, isOwn: boolean, act: Act): void {
   // Each frame has a new object, so its JSON is compared instead.
   const text = JSON.stringify(work);
   const [isRefused, setRefused] = useState(false);
   useEffect(() => setRefused(isOwn && !saveWork(id, JSON.parse(text))), [id, text, isOwn]);
-  useUnloadWarning(isRefused && Object.keys(work.answers).length + work.tries.length > 0);
+  useUnloadWarning(isRefused && answered + (tries ?? 0) > 0);
   const adopt = useEffectEvent((work: LessonView['work']) => act({ kind: 'lesson', step: { kind: 'adopt', work } }));
   useEffect(() => (isOwn ? followWork(id, adopt) : undefined), [id, isOwn]);
 }

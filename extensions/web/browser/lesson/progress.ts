@@ -20,6 +20,12 @@ export function loadWork(): Readonly<Record<string, Partial<StudentProgress> | u
 /** What this tab has saved last, by lesson id. */
 const saved = new Map<string, StudentProgress>();
 
+/** What the browser has refused to store, by lesson id. It lasts until the page is left. */
+const refused = new Map<string, StudentProgress>();
+
+/** The progress that a lesson opens with, so that a student loses none on the way to its next part. */
+export const recallWork = () => ({ ...loadWork(), ...Object.fromEntries(refused) });
+
 /** @returns false if the browser refused it. */
 export function saveWork(id: string, work: StudentProgress): boolean {
   const stored = loadWork()[id];
@@ -36,9 +42,11 @@ function store(id: string, work: StudentProgress, merged: StudentProgress): bool
   try {
     localStorage.setItem(KEY, serializeProgress(loadWork(), id, merged));
     saved.set(id, work);
+    refused.delete(id);
     return true;
   } catch {
     // A browser may forbid storage, as in a cross-site iframe. The lesson still works.
+    refused.set(id, work);
     return false;
   }
 }

@@ -79,10 +79,10 @@ function positionText({ part, stop, stops }: LessonView): string {
   return part !== null && stops === 1 ? t('Part {n}', { n: part }) : t('{n} of {all}', { n: stop + 1, all: stops });
 }
 
-function canContinue({ nextAction, isOnTheWay, isOver, exercise, next }: LessonView): boolean {
+function canContinue({ nextAction, isOnTheWay, isOver, exercise, next, otherIds }: LessonView): boolean {
   if (isOnTheWay) return true;
   if (nextAction === 'an attempt') return exercise?.trying === null && exercise.exceeds === null;
-  if (isOver) return nextAction === 'next part' || nextLessonUrl(next) !== null;
+  if (isOver) return (nextAction === 'next part' && otherIds.length > 0) || nextLessonUrl(next) !== null;
   return nextAction !== 'a guess';
 }
 

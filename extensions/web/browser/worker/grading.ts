@@ -8,6 +8,7 @@ import {
   type AssignedScenario,
   type Assignments,
   createAssignments,
+  readEmbeddedParts,
   withEarlierForms,
 } from '../../../grading/assignments.ts';
 import type { FileRow, FoundRecording } from '../../../grading/homework/files.ts';
@@ -31,12 +32,13 @@ interface ChosenAssignments {
 
 /** The teacher's own lessons and scenarios, as with `--against`. @throws RecordingError */
 export function readAssignments({ files, site }: ChosenAssignments): Assignments {
-  return withEarlierForms(createAssignments(files.map(readAssignment), true), [...site.lessons, ...site.scenarios]);
+  return withEarlierForms(createAssignments(files.flatMap(readAssignment), true), [...site.lessons, ...site.scenarios]);
 }
 
-function readAssignment({ file, bytes }: FoundRecording): AssignedScenario {
+function readAssignment({ file, bytes }: FoundRecording): AssignedScenario | readonly AssignedScenario[] {
   if (/\.ya?ml$/i.test(file)) return { scenario: { file, text: decodeText(bytes) }, seed: null, overrides: [] };
   const run = extractEmbeddedRun(decodeTextLossy(bytes)) as RunData | null;
   if (run?.recording === null) return { scenario: run.scenario, seed: run.seed, overrides: run.overrides };
-  return readRecording(run === null ? bytes : new TextEncoder().encode(run.recording), file);
+  const opened = readRecording(run === null ? bytes : new TextEncoder().encode(run.recording), file);
+  return [opened, ...readEmbeddedParts(run, file)];
 }

@@ -21,7 +21,15 @@ test('an HTML file shows the rows of the table, opens a run, and injects a fault
   expect(await board.locator('article').last().locator('i.wrong').count()).toBe(0);
 
   await page.getByRole('button', { name: 'news' }).click();
-  await page.locator(`[data-fingerprint="${runs[1].report.run.fingerprint}"][aria-busy=false]`).waitFor();
+  const news = page.locator(`[data-fingerprint="${runs[1].report.run.fingerprint}"][aria-busy=false]`);
+  await news.waitFor();
+  await page.getByRole('button', { name: 'Copy link' }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /anyway/ })
+    .click();
+  const link = await page.getByLabel('The link').inputValue();
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await page.keyboard.press('Escape');
   await board.waitFor();
 
@@ -49,5 +57,9 @@ test('an HTML file shows the rows of the table, opens a run, and injects a fault
   await page.getByRole('button', { name: 'All runs' }).click();
   await question.getByRole('button', { name: 'All runs' }).click();
   await page.locator('.board').waitFor();
+
+  // The link of an opened run leads to that run, also in the same tab.
+  await page.evaluate(`location.href = ${JSON.stringify(link)}`);
+  await news.waitFor();
   expect(problems).toEqual([]);
 }, 240_000);

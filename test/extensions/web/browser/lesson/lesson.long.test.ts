@@ -29,7 +29,14 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       'an attempt': exercise(),
       'a try that runs': { ...exercise({ trying: 1 }), tries: 1 },
       'too many changes': exercise({ exceeds: 1 }),
-      'next part': { isOver: true, nextAction: 'next part', hasExercise: false },
+      'next part': { isOver: true, nextAction: 'next part', hasExercise: false, next: null, otherIds: ['b'] },
+      'a next part that is not at hand': {
+        isOver: true,
+        nextAction: 'next part',
+        hasExercise: false,
+        next: null,
+        otherIds: [],
+      },
       'next lesson': { isOver: true, nextAction: 'next lesson' },
       'the last': { isOver: true, nextAction: null, next: null },
     };

@@ -8,7 +8,7 @@ import { systems } from '../../../../../protocols/registry.ts';
 import { executablePath } from '../../../../../scripts/browser.ts';
 import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../../support/cli/outside.ts';
-import { closeTabs, LOCAL, newTab, open, sharedBrowser, site, written } from '../../../support/browser.ts';
+import { asksToStay, closeTabs, LOCAL, newTab, open, sharedBrowser, site, written } from '../../../support/browser.ts';
 import { sim } from '../../../support/shell.ts';
 
 const folder = temporaryFolder();
@@ -72,6 +72,18 @@ describe.skipIf(executablePath === undefined)('a lesson of several parts', () =>
     await page.getByRole('heading', { name: 'Submission of Ana' }).waitFor();
     expect(await page.locator('dialog [data-mark]').allTextContents()).toEqual(['first try', 'wrong answer']);
     expect(tab.problems).toEqual([]);
+  }, 120_000);
+
+  it('keeps the answers of an earlier part in a browser that stores nothing', async () => {
+    const tab = await newTab(await sharedBrowser());
+    const { page } = tab;
+    await page.addInitScript('Storage.prototype.setItem = () => { throw new Error("forbidden"); }');
+    await open(tab, await written(join(folder, 'course/one.recording'), folder));
+    await answer(page, 'Ring 1', 'Sure');
+    await click(page, 'Next part');
+    await page.getByRole('heading', { name: 'Ring 2', exact: true }).waitFor();
+    expect(await submit(page, 'Dora')).toMatch(/^Questions answered: 1.*1 of 2/);
+    expect(await asksToStay(page)).toBe(true);
   }, 120_000);
 
   it('on the site, counts all parts, and starts again at the first', async () => {
