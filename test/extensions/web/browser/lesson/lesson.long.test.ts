@@ -147,7 +147,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
 
   it('the browser asks before it drops answers that it could not store', async () => {
     await harness.run(`localStorage.setItem('peerscope.lessons', '{ "format": 999 }')`);
-    await harness.show(LESSON, shown({ work: { answers: { a: ['b'] }, tries: [] } }, true));
+    await harness.show(LESSON, shown({ answered: 1, work: { answers: { a: ['b'] }, tries: [] } }, true));
     await soon(async () => expect(await asksToStay(harness.page)).toBe(true));
     await harness.run('localStorage.clear()');
   });
