@@ -47,22 +47,17 @@ export async function loadExperiment(
     if (!warned.has(text)) context.warn?.(text);
     warned.add(text);
   };
+  const combinations = combineLevels(factors);
+  // An HTML file stores one text for all runs, so each text gets the data files of all.
+  const alternatives = combinations.map((levels) => listOverrides(levels, given));
   const load = async (levels: readonly Level[], more: readonly string[] = []): Promise<VariedSource> => {
     const label = levels.flatMap((level, index) => (varied.includes(factors[index]) ? level.label : [])).join(', ');
     const edits = levels.flatMap((level) => level.edits);
-    // The order is that of a study. A named level may repeat edits of `--set` at its end.
-    const ofLevels = edits.map(toOverride);
-    const first = given.filter((text) => !isRemoval(text) && !ofLevels.includes(text));
-    const set = [
-      ...first,
-      ...new Set(ofLevels.toReversed()).values().toArray().toReversed(),
-      ...given.filter(isRemoval),
-      ...more,
-    ];
+    const set = [...listOverrides(levels, given), ...more];
     const seed = edits.some(({ path }) => path === 'seed') ? undefined : options.seed;
     const source = await loadSource(
       file,
-      { ...options, seed, set, isVaried: varied.length > 0 },
+      { ...options, seed, set, alternatives, isVaried: varied.length > 0 },
       { ...context, warn },
     ).catch((error: unknown) => {
       if (!(error instanceof InputError)) throw error;
@@ -81,7 +76,6 @@ export async function loadExperiment(
   for (const [path] of given.map(parseSetting))
     if (isVaried(path, factors))
       warn(`warning: --set ${path} has no effect, because --vary sets ${path} for each run\n`);
-  const combinations = combineLevels(factors);
   const sources: VariedSource[] = [];
   for (const levels of combinations) sources.push(await load(levels));
   const plans = sources.map(({ plan }) => plan);
@@ -90,6 +84,13 @@ export async function loadExperiment(
   for (const [index, more] of overrides.entries())
     if (more.length > 0) sources[index] = await load(combinations[index], more);
   return { factors: varied.map((factor) => factor.name), sources, defaults: lines };
+}
+
+/** The order is that of a study. A named level may repeat edits of `--set` at its end. */
+function listOverrides(levels: readonly Level[], given: readonly string[]): readonly string[] {
+  const ofLevels = levels.flatMap(({ edits }) => edits.map(toOverride));
+  const first = given.filter((text) => !isRemoval(text) && !ofLevels.includes(text));
+  return [...first, ...new Set(ofLevels.toReversed()).values().toArray().toReversed(), ...given.filter(isRemoval)];
 }
 
 /** In the order of a study's edits: a factor that chooses the system comes first. */
