@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
-import { type } from '../e2e/package/user.ts';
-import { needs } from '../support/needs.ts';
-import { smallRepository } from '../support/repository.ts';
+import { needs } from '../../support/needs.ts';
+import { smallRepository } from '../../support/repository.ts';
+import { type } from './user.ts';
 
 const MANIFEST = { name: 'small', version: '1.0.0', type: 'module' };
 const FILES = {
