@@ -279,13 +279,14 @@ function buildRow(label: string, moment: Moment, { phases, own, plans, hasServer
   });
   const failures = describeFailures(counted, nowUs, plan);
   const earlier = describeEarlier(requests, faultUs, nowUs, countRequests(counted, nowUs));
+  const measured = countRequests(inWindow(measuredTime(plan)), nowUs);
   const hasBroken = simulation.contractViolation !== null && nowUs === simulation.nowUs;
   return {
     label,
     variant: label.split(', ').includes(plan.variant) ? '' : plan.variant,
     strips,
     period,
-    measured: countRequests(inWindow(measuredTime(plan)), nowUs),
+    measured: hasJudge(plan.system) ? measured : { ...measured, judged: false },
     facts: [
       ...(hasBroken ? [`A contract violation ended this run at ${formatTime(nowUs)}.`] : []),
       ...(requests.length === 0 && nowUs > 0 && plan.workload.length === 0 ? ['No requests so far.'] : []),

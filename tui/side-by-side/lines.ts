@@ -160,8 +160,9 @@ export class BoardLines {
     const correct = [styled('  ·', GOOD), muted(isJudged ? ' all correct' : ' all done')];
     const both = kinds.has('both') ? [styled('  Ø', STYLES.wrong), muted(' both kinds')] : [];
     const open = kinds.has('open') ? [muted('  … waiting, not counted')] : [];
+    const canBeWrong = isJudged || kinds.has('wrong');
     return [
-      [...wrong, ...correct, ...open],
+      [...(canBeWrong ? wrong : []), ...correct, ...open],
       [...none, ...both],
     ]
       .flatMap((line) => wrapSpans(line, this.columns - 1))
