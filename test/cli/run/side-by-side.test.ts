@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { snapshot } from '../../../docs/examples/snapshot/snapshot.ts';
 import { FILES } from '../../player/side-by-side/experiments.ts';
 import { command } from '../../support/cli/commands.ts';
 import { temporaryFolder } from '../../support/cli/fake-shell.ts';
@@ -93,4 +94,11 @@ test.each([
   const { code, err } = await run(...options.split(' '));
   expect(err).toContain(message);
   expect(code).toBe(2);
+});
+
+test('without a judge, the table calls no result correct or wrong', async () => {
+  const options = ['docs/examples/snapshot/snapshot.yaml', '--quiet', '--vary', 'seed=1,2'];
+  const { out } = await command(options, { systems: new Map([['snapshot', snapshot]]) });
+  expect(out).toMatch(/^ {2}1: \d+ not judged\./m);
+  expect(out).not.toMatch(/correct|by its own judge/);
 });
