@@ -1,6 +1,6 @@
 /** The other parts of a lesson, with the progress in them. */
 
-import { lessonName, loadOtherParts } from '../../loader/lesson-parts.ts';
+import { type LoadedPart, loadOtherParts } from '../../loader/lesson-parts.ts';
 import { loadRecording } from '../../loader/read-recording.ts';
 import { type LoadedRecording, loadPlayableRecording } from '../../loader/recording.ts';
 import { createLesson, type Lesson, type LessonPart } from '../../player/lesson/lesson.ts';
@@ -21,10 +21,10 @@ export async function loadWholeLesson(recorded: LoadedRecording, shell: Shell): 
 const toLesson = ({ recording, scenario, plan }: LoadedRecording) =>
   createLesson(recording, scenario.title, plan.system);
 
-function withOwnProgress(part: LoadedRecording, { env }: Shell): LessonPart {
+function withOwnProgress(part: LoadedPart, { env }: Shell): LessonPart {
   const lesson = toLesson(part);
   const recording = recordingText(part.recording);
-  return { name: lessonName(part.file), lesson, recording, work: loadProgress(lesson, env) };
+  return { name: part.name, lesson, recording, work: loadProgress(lesson, env) };
 }
 
 async function loadSubmittedPart(

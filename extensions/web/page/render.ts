@@ -49,7 +49,11 @@ export async function renderPage(
 function toPartData(parts: readonly LoadedRecording[]): readonly PartData[] {
   return parts
     .toSorted((a, b) => (a.recording.lesson?.part ?? 1) - (b.recording.lesson?.part ?? 1))
-    .map(({ file, recording }) => ({ name: lessonName(file), recording: recordingText(recording) }));
+    .map(({ file, recording }, index, sorted) => ({
+      // The parts of an HTML file have no files of their own.
+      name: sorted[index - 1]?.recording.lesson?.next?.name ?? lessonName(file),
+      recording: recordingText(recording),
+    }));
 }
 
 /** The browser plays the runs, so this plays none. @throws InputError if it cannot run their code. */

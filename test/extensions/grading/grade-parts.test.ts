@@ -38,6 +38,13 @@ const grade = (recording, assignments = createAssignments([first, second], true)
     file: 'a',
     bytes: toBytes(recordingText(recording)),
   });
+function writeHtmlFile() {
+  const parts = Object.entries({ first, second }).map(([name, part]) => ({ name, recording: recordingText(part) }));
+  const run = JSON.stringify({ format: 1, recording: parts[0].recording, parts });
+  const file = join(folder, 'lesson.html');
+  writeFileSync(file, `<!doctype html><script type="application/json" id="run">${run}</script>`);
+  return file;
+}
 const grades = (...all: readonly string[]) => all.map((grade) => ({ grade }));
 const [RIGHT, SECOND_TRY] = [{ answers: { 0: ['Too short'] } }, { answers: { 0: ['Enough', 'Too short'] } }];
 
@@ -71,14 +78,16 @@ test("one of the teacher's files names the whole lesson", async () => {
 
 test("the teacher's HTML file has the whole lesson, in a terminal and in a browser", async () => {
   const { recording } = await submit('lessons/second.recording', RIGHT, RIGHT);
-  const parts = Object.entries({ first, second }).map(([name, part]) => ({ name, recording: recordingText(part) }));
-  const run = JSON.stringify({ format: 1, recording: parts[0].recording, parts });
-  const file = join(folder, 'lesson.html');
-  writeFileSync(file, `<!doctype html><script type="application/json" id="run">${run}</script>`);
+  const file = writeHtmlFile();
   const site = createAssignments([], false);
   const inBrowser = readAssignments({ files: [{ file, bytes: readFileSync(file) }], site });
   for (const assignments of [loadAssignments(file, {}), inBrowser])
     expect(await grade(recording, assignments)).toMatchObject({ check: 'ok', remarks: [] });
+});
+
+test('a student who has only the HTML file submits all parts from a terminal', async () => {
+  const { recording } = await submit(writeHtmlFile(), RIGHT, SECOND_TRY);
+  expect(await grade(recording)).toMatchObject({ check: 'ok', answers: grades('first try', 'second try') });
 });
 
 test('a submission that is submitted again keeps its other parts', async () => {

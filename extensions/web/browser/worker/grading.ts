@@ -1,5 +1,6 @@
 /** Grades the recordings of a class, one request for each, so that the UI can stop a file that hangs. */
 
+import { readEmbeddedParts } from '../../../../player/lesson/embedded-parts.ts';
 import type { RunData } from '../../../../player/run-data.ts';
 import { decodeText, decodeTextLossy } from '../../../../sim/files/text.ts';
 import { extractEmbeddedRun } from '../../../../sim/recording/html-file.ts';
@@ -8,7 +9,6 @@ import {
   type AssignedScenario,
   type Assignments,
   createAssignments,
-  readEmbeddedParts,
   withEarlierForms,
 } from '../../../grading/assignments.ts';
 import type { FileRow, FoundRecording } from '../../../grading/homework/files.ts';
@@ -39,6 +39,6 @@ function readAssignment({ file, bytes }: FoundRecording): AssignedScenario | rea
   if (/\.ya?ml$/i.test(file)) return { scenario: { file, text: decodeText(bytes) }, seed: null, overrides: [] };
   const run = extractEmbeddedRun(decodeTextLossy(bytes)) as RunData | null;
   if (run?.recording === null) return { scenario: run.scenario, seed: run.seed, overrides: run.overrides };
-  const opened = readRecording(run === null ? bytes : new TextEncoder().encode(run.recording), file);
-  return [opened, ...readEmbeddedParts(run, file)];
+  const parts = readEmbeddedParts(run, file).map(({ recording }) => recording);
+  return parts.length > 0 ? parts : readRecording(run === null ? bytes : new TextEncoder().encode(run.recording), file);
 }
