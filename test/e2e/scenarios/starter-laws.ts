@@ -15,6 +15,12 @@ export type Law = readonly [sweep: string, metric: string, effect: Effect, reaso
 
 const given = (set: object, repeat = 2) => ({ set, repeat });
 const crash = (nodes: string) => given({ 'faults.0.crash': nodes });
+/** Fingers and a second join would save the ring too. */
+const ONLY_SUCCESSORS = given({
+  'faults.0.crash': 'any 25%',
+  'traits.fallsBackOnFingers': false,
+  'traits.rejoinsWhenIsolated': false,
+});
 const LOSSY = given({ 'network.loss': '20%' });
 /** A detection time is uniform within a period, so its mean needs many runs. */
 const UNTIL_DETECTED = { duration: '35s' };
@@ -28,7 +34,7 @@ export const LAWS: Readonly<Record<string, readonly Law[]>> = {
     ['faults.0.crash=any 10%,any 75%', 'hit rate', plus(-0.9, -0.1), 'a file is lost with probability p³'],
     ['config.idBits=16,32', 'path length', times(0.9, 1.1), 'it depends on N, not on m'],
     ['config.routeBy=fingers,successor', 'path length', times(3, 5), 'N/2 hops against ½ log₂ N'],
-    ['config.successors=1,4', 'hit rate', plus(0.02), 'a longer list survives more crashes', crash('any 50%')],
+    ['config.successors=1,4', 'lookups correct', plus(0.1), 'a longer list survives more crashes', ONLY_SUCCESSORS],
     ['config.replicas=1,3', 'hit rate', plus(0.03), 'a file is lost with probability p^k', crash('any 25%')],
     ['config.virtualNodes=1,4', 'keys per host max', times(0.3, 0.9), 'a sum of arcs varies less than one arc'],
     ['config.rpcTimeout=2s,300ms', 'false suspicions', plus(10), 'a retransmission outlasts the timeout'],

@@ -68,7 +68,9 @@ test.prop([splitCases(), fc.integer({ min: 11, max: 39 })], { numRuns: runs(45) 
       const title = plainText(scene.split.regions.find(({ name }) => name === `side ${'ABC'[index]}`).titles[0]);
       const read = (word: string) => Number(new RegExp(`(\\d+) ${word}`).exec(title)?.[1] ?? 0);
       expect(['correct', 'wrong', 'no result'].map(read)).toEqual([correct, wrong, noResult]);
-      if (total > 0) expect(picture(ROOM).plain()).toContain(`Side ${'ABC'[index]}`);
+      // A narrow region has only the letter before its score.
+      const heading = new RegExp(`(^|[▒◀] | Side) ?${'ABC'[index]} +(requests|\\d|✓)`, 'm');
+      if (total > 0) expect(picture(ROOM).plain()).toMatch(heading);
     }
     if (scene.form === 'matrix') return;
 

@@ -86,8 +86,8 @@ test('a key that is one level too high or too low gets a line with its original 
       const levels = listOtherLevels(read(), path);
       fc.pre(levels.length > 0);
       const wrong = [...levels[choice % levels.length], path.at(-1)];
-      // `hunt` and `churn` have their own `nodes`, so the key is not wrong there.
-      fc.pre(!['hunt.nodes', 'churn.nodes'].includes(wrong.join('.')));
+      // The scenario, `hunt` and `churn` have their own `nodes`, so the key is not wrong there.
+      fc.pre(!['nodes', 'hunt.nodes', 'churn.nodes'].includes(wrong.join('.')));
       const problems = problemsAfter(read(), path, wrong);
       const lines = problems.flatMap(
         ({ hint }) => /^did you mean (.*)\?$/.exec(hint)?.[1].split(/(?<=[}\]"]) or (?=\w+: |")/) ?? [],
