@@ -75,6 +75,9 @@ function findFalseReasons(lines: readonly ReactionLine[], run: Simulation): read
         ),
         faulty: !isHealthy(address, observer) || process.startedAtUs > 0,
         up: isHealthy(address, observer),
+        // Chord's added rules "for isolated peers" and "for merging rings".
+        peers: address === observer && world.process(address).state.phase === 'member',
+        rings: world.reachable(observer, address),
       }[word];
     });
     return isTrue ? [] : formatReaction(line);

@@ -51,7 +51,7 @@ function listTrials(file: string): readonly (readonly string[])[] {
 }
 
 /** Their pages say below the table that these fixes make a symptom rare, but not impossible. */
-const MITIGATIONS = ['`retriesQueries`', '`pingsPeers`'];
+const MITIGATIONS = ['`retriesQueries`', '`pingsPeers`', 'no trait, but a longer timeout: `config.rpcTimeout=3s`'];
 
 /** A part of a fix may need another setting to run at all: a single successor holds only one further replica. */
 const WITHOUT = { 'traits.keepsSuccessorList=true': ['config.replicas=2'] };

@@ -47,7 +47,7 @@ export function countRequests({ requests }) {
 const ENDED_BY = { crash: 'restart', leave: 'restart', pause: 'resume', partition: 'heal', isolate: 'heal' };
 
 /** Each firing, with the time until which it lasts in any case. */
-function listFirings({ actions, events, exits }) {
+function listFirings({ actions, events, exits, properties }) {
   return actions.flatMap(({ label, changed, us, event }) => {
     const [kind, target] = label.split(/,? /);
     const isOfNetwork = ['partition', 'isolate', 'degrade'].includes(kind);
@@ -64,8 +64,27 @@ function listFirings({ actions, events, exits }) {
       leaves && exits.find((each) => each.us >= us && (each.process ?? each.event.process) === address)?.us;
     const repeats = kind === 'churn:' || event.kind === 'fault-rate';
     const source = kind === 'churn:' || kind === 'drop' ? kind : label;
-    return { source, repeats, us, end, lastsUs: isLasting ? (end ?? Infinity) : us, exitUs: exitUs || us };
+    const lateUs = isLasting && end !== null ? findLateDamage(us, end, events, properties) : us;
+    const lastsUs = isLasting ? (end ?? Infinity) : us;
+    return { source, repeats, us, end, lastsUs, exitUs: Math.max(exitUs || us, lateUs) };
   });
+}
+
+/** The last time at which a request that was sent during a fault ends after it, and violates a property. */
+function findLateDamage(fromUs: number, untilUs: number, events, properties): number {
+  const causeOf = ({ cause }) => (cause < 0 ? undefined : events.find(({ seq }) => seq === cause));
+  const wasSentDuring = (ending) => {
+    // An event of the workload names no process.
+    const isRequest = ({ process = ending.process, follows }) =>
+      process === ending.process && follows.some(({ what }) => what === 'request');
+    let step = causeOf(ending);
+    while (step !== undefined && !isRequest(step)) step = causeOf(step);
+    return step !== undefined && step.us >= fromUs && step.us < untilUs;
+  };
+  const late = properties.filter(
+    ({ us, holds, event }) => !holds && us > untilUs && /^(reply|timeout)$/.test(event.kind),
+  );
+  return late.findLast(({ event }) => wasSentDuring(event))?.us ?? fromUs;
 }
 
 /** The plain definition: a fault is open until none lasts and all properties hold. */
