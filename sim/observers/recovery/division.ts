@@ -2,7 +2,7 @@
 import { indices } from '../../base/collections.ts';
 import type { Address } from '../../contract/protocol-types.ts';
 import type { Cut } from '../../faults/fault.ts';
-import { contains } from '../../scenario/names/address-set.ts';
+import { findSet } from '../../scenario/names/address-set.ts';
 
 export type Division =
   /** While the cuts last, they also place newcomers. A key has the place of a process in each cut. */
@@ -17,7 +17,7 @@ interface Process {
 
 /** −1 for no side. The receivers of a one-way cut still reach each other, so they are one side. */
 function findPlace({ sides, oneWay }: Cut, address: Address): number {
-  const index = sides.findIndex((side) => contains(side, address));
+  const index = findSet(sides, address);
   return oneWay ? Math.min(1, index) : index;
 }
 

@@ -23,3 +23,9 @@ export function contains(set: AddressSet, address: Address): boolean {
   }
   return set.addresses.has(first);
 }
+
+/** The index of the first set that has the address, or −1. Each packet asks this while a partition lasts. */
+export function findSet(sets: readonly AddressSet[], address: Address): number {
+  for (let index = 0; index < sets.length; index++) if (contains(sets[index], address)) return index;
+  return -1;
+}
