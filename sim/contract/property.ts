@@ -26,6 +26,8 @@ export interface Property<P extends ProtocolTypes, J = unknown> {
    * field that the check has read can.
    */
   touchedBy?(before: P['State'], after: P['State']): boolean;
+  /** @internal The same for the state of the judge. Default: each change can. */
+  touchedByJudge?(before: J, after: J): boolean;
   /** @internal Missing for one of a user's system. A built-in one has none of the mistakes that a run looks for. */
   readonly origin?: 'built-in' | 'test';
   /** @internal Only `fuzz` reads the source of a user's check. */

@@ -1,12 +1,12 @@
 /** What "in order" means for the news cluster. */
 import type { Property, Violation } from '../../../sim/protocol.ts';
-import { type Dependency, type NameIn, requireConnected, requireNoOutage, requireRunning } from '../../common/order.ts';
+import { type NameIn, type Need, requireConnected, requireNoOutage, requireRunning } from '../../common/order.ts';
 import { liveIn, nameOf, violation } from '../../common/world.ts';
 import type { AssignmentRow } from '../database/statements.ts';
 import { get, has, keysOf, newsKey } from '../database/tables.ts';
 import type { State } from '../state.ts';
 import type { NewsTypes, NewsWorld } from '../types.ts';
-import { servedBy } from './ground-truth.ts';
+import { changesService, servedBy } from './ground-truth.ts';
 import { changesDuty, changesView, type PROPERTIES, touchesJudge } from './properties.ts';
 import { findGateway } from './stalls.ts';
 import { type JudgeState, numberKey } from './state.ts';
@@ -20,6 +20,7 @@ export const TRANSIENT_PROPERTIES = {
         ? null
         : violation('there is no primary database'),
     touchedBy: changesDuty,
+    touchedByJudge: () => false,
   },
   'an agent is running': requireRunning<NewsTypes, JudgeState>('agent', (_world, { agentsUp }) => agentsUp > 0),
   'every service responds': requireNoOutage<NewsTypes, JudgeState>(
@@ -31,6 +32,7 @@ export const TRANSIENT_PROPERTIES = {
     source: 'liveness: eventually true after the last fault',
     check: checkRoutes,
     touchedBy: changesView,
+    touchedByJudge: changesService,
   },
   'no replica overloaded': {
     description: 'No live replica has more work in its queue than it can do within `gatewayTimeout`.',
@@ -46,8 +48,9 @@ export const TRANSIENT_PROPERTIES = {
   },
   'no client is cut off': requireConnected<NewsTypes, JudgeState>(
     'No partition separates a live client from all agents that it would try, or from the service of an area.',
-    listDependencies,
+    stateNeeds,
     changesAgent,
+    changesService,
   ),
   'each publication stored once': {
     description:
@@ -74,13 +77,13 @@ function changesAgent(before: State, after: State): boolean {
   return before.role === 'client' && after.role === 'client' && before.agent !== after.agent;
 }
 
-function listDependencies(world: NewsWorld, judgeState: JudgeState): readonly Dependency[] {
-  const gateways = new Set(keysOf(judgeState.tables.areas).flatMap((area) => findGateway(judgeState, area) ?? []));
-  const services = [...gateways].map((gateway) => [gateway]);
-  return liveIn(world, 'client').flatMap(([client, { agents, agent }]) => {
-    const tried = world.config.traits.triesOtherAgents ? agents : [agents[agent]];
-    return [tried, ...services].map((alternatives): Dependency => [client, alternatives]);
-  });
+function stateNeeds(need: Need, world: NewsWorld, judgeState: JudgeState): void {
+  const gateways = new Set(keysOf(judgeState.tables.areas).map((area) => findGateway(judgeState, area)));
+  const services = [...gateways].filter((gateway) => gateway !== null).map((gateway) => [gateway]);
+  for (const [client, { agents, agent }] of liveIn(world, 'client')) {
+    need(client, world.config.traits.triesOtherAgents ? agents : [agents[agent]]);
+    for (const service of services) need(client, service);
+  }
 }
 
 function checkRoutes(world: NewsWorld, judgeState: JudgeState): Violation | null {

@@ -210,6 +210,31 @@ describe('in the five systems', () => {
     expect(report(text).recoveries).toEqual(recoveries);
   });
 
+  test.each([
+    ['news', 'commission1', 'read'],
+    ['supernode', 'supernode-1', 'search'],
+    ['superpeer', 'superpeer-1', 'search'],
+  ])('while a fault lasts in %s, only the properties that an event touches are checked again', (name, who, read) => {
+    const system = systems.get(name);
+    const property = system.transientProperties['no client is cut off'];
+    const text = `{ system: ${name}, variant: hardened, nodes: 6, duration: 60s, workload: { ${read}: { rate: 1/s } },
+      faults: [{ at: 5s, degrade: { latency: 1ms } }, { at: 30s, isolate: { nodes: ${who}, for: 10s } }] }`;
+    const observe = (changed) => {
+      const check = vi.fn(property.check);
+      const transientProperties = {
+        ...system.transientProperties,
+        'no client is cut off': { ...property, ...changed, check },
+      };
+      return {
+        recoveries: report(text, { ...system, transientProperties }).recoveries,
+        checks: check.mock.calls.length,
+      };
+    };
+    const [selective, always] = [observe({}), observe({ touchedByJudge: undefined })];
+    expect(selective.recoveries).toEqual(report(text, { ...system, isBuiltIn: false }).recoveries);
+    expect(selective.checks).toBeLessThan(always.checks);
+  });
+
   test('a damage that lasts is not checked again while nothing changes', () => {
     const chord = systems.get('chord');
     const ideal = chord.properties['ideal ring'];
