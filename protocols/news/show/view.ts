@@ -16,7 +16,7 @@ export interface NewsView {
   readonly unserved: readonly string[];
   /** How many news there are, and how many operations published theirs more than once. */
   readonly news: number;
-  readonly publishedTwice: number;
+  readonly duplicated: number;
   /** The latest news first. */
   readonly headlines: readonly Headline[];
 }
@@ -61,6 +61,8 @@ export interface DatabaseView extends PartView {
 export interface Headline extends Pick<NewsRow, 'id' | 'area' | 'author' | 'text'> {
   /** What is wrong with it, in some words. */
   readonly flaw: string | null;
+  /** Whether its flaw is that its operation has published it more than once. */
+  readonly isDuplicate: boolean;
 }
 
 const MAX_HEADLINES = 60;
@@ -118,7 +120,7 @@ export function viewCluster(world: World<NewsTypes>, judgeState: JudgeState, onl
     arbiter,
     unserved: keysOf(tables.areas).filter((area) => !has(tables.assignments, area)),
     news: tables.news.size,
-    publishedTwice: judgeState.anomalies['publish twice']?.count ?? 0,
+    duplicated: judgeState.duplicated.length,
     headlines: scan(tables.news)
       .sort((a, b) => b.id - a.id)
       .slice(0, MAX_HEADLINES)
@@ -128,15 +130,21 @@ export function viewCluster(world: World<NewsTypes>, judgeState: JudgeState, onl
         author,
         text,
         flaw: describeAnomaly(id, area, judgeState),
+        isDuplicate: has(tables.areas, area) && countCopies(id, judgeState) > 1,
       })),
   };
 }
 
+/** How often the operation that published this news has been executed. */
+function countCopies(id: number, { publications, published }: JudgeState): number {
+  const operation = get(publications, numberKey(id))?.operation ?? null;
+  return operation === null ? 0 : (get(published, numberKey(operation))?.length ?? 0);
+}
+
 function describeAnomaly(id: number, area: string, judgeState: JudgeState): string | null {
   if (!has(judgeState.tables.areas, area)) return `${area} is deleted`;
-  const operation = get(judgeState.publications, numberKey(id))?.operation ?? null;
-  const copies = operation === null ? 0 : (get(judgeState.published, numberKey(operation))?.length ?? 0);
-  if (copies > 1) return 'published twice';
+  const copies = countCopies(id, judgeState);
+  if (copies > 1) return copies === 2 ? 'published twice' : `published ${copies} times`;
   if (judgeState.anomalies['unread twice'] === undefined) return null;
   // The keys are areas with users.
   const reader = keysOf(judgeState.deliveries, prefixOf(area)).find((key) => {

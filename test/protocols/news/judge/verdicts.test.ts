@@ -123,6 +123,11 @@ describe('a publication', () => {
     expect(harness.rate('user2', ALL, goals(1, 2))).toBe(
       'duplicate: shows "goal" twice, although it was published once',
     );
+    const other = new JudgeHarness();
+    for (const operation of [9, 9, 9]) other.commitFor('user1', PUBLISH, operation);
+    expect(other.rate('user2', ALL, goals(1, 2, 3))).toBe(
+      'duplicate: shows "goal" 3 times, although it was published once',
+    );
     harness.commitFor('user1', deletion(1));
     // No operation has published these two.
     harness.commitFor('user1', PUBLISH);

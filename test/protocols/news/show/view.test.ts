@@ -129,9 +129,19 @@ describe('the picture', () => {
       ...['3 user2 got it twice', '2 user2 got it twice', '1 null'],
     ]);
     expect([sceneOf(harness).list?.[0], sceneOf(harness).list?.[2]]).toEqual([
-      ['News: 9', [', 1 published twice', 'wrong']],
+      ['News: 9', [', 1 published more than once', 'wrong']],
       [['✗ published twice: goal', 'wrong']],
     ]);
+  });
+
+  test('counts a publication with three copies once, and does not say "twice" of it', () => {
+    const harness = new JudgeHarness();
+    for (const operation of [9, 9, 9]) harness.commitFor('user1', PUBLISH, operation);
+    expect(sceneOf(harness).list).toEqual([
+      ['News: 3', [', 1 published more than once', 'wrong']],
+      ...Array(3).fill([['✗ published 3 times: goal', 'wrong']]),
+    ]);
+    expect(markOf(harness, 'database')?.lines).toContainEqual([['✗ goal', 'wrong']]);
   });
 
   test('has only the latest of many headlines, and so has the inspector', () => {
