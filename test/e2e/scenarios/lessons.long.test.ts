@@ -144,6 +144,12 @@ describe('the lessons', () => {
     expect(out).toMatch(/The exercise.*Next: A peer joins\n.*--lesson scenarios.lessons.02-a-peer-joins.recording\n$/s);
   });
 
+  test('tell of the split ring at the first step that follows it, whose headline shows it', async () => {
+    const { text } = await played(RING);
+    const [, after] = text.replace(/\s+/g, ' ').split('8s "at most one ring" is violated');
+    expect(after).toMatch(/^[^.]*Step 4 of .*already split the ring.*Step 5 of .*violated since the second crash/);
+  });
+
   test('can go back, and quit', async () => {
     const { text, replay } = await played(RING, ['', 'p', 'p', 'q']);
     const headings = [...text.matchAll(/^Step (\d+)/gm)].map(([, stop]) => Number(stop));
