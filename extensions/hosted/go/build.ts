@@ -85,7 +85,10 @@ function compile(
   target: Target,
 ): void {
   const { error } = runGo(['build', ...FLAGS, ...flags, ...files], folder, target);
-  if (error === null) return;
+  if (error === null) {
+    noteEmbeddedFiles(files, folder, target);
+    return;
+  }
   if (others.length === 0 || !error.includes('undefined')) {
     const hint =
       target === WASM && /undefined: (syscall|unix)\.|build constraints exclude/.test(error)
@@ -94,6 +97,13 @@ function compile(
     throw new ProgramError(`Go cannot build the program in ${folder}:\n${error.replace(/^# .*\n/gm, '')}${hint}`);
   }
   compile(others, folder, flags, target);
+}
+
+/** Go itself resolves the patterns of `go:embed`, in all packages of the program. */
+function noteEmbeddedFiles(files: readonly string[], folder: string, target: Target): void {
+  const format = '{{range .EmbedFiles}}{{$.Dir}}/{{.}}\n{{end}}';
+  const { stdout } = runGo(['list', ...FLAGS, '-deps', '-f', format, ...files], folder, target);
+  for (const file of stdout.split('\n')) if (file !== '') noteInput(file);
 }
 
 /** Each build works on its own copy, because threads and other commands build at the same time. */

@@ -1,7 +1,9 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { isAmong } from '../../../../cli/files/target.ts';
 import { loadGoProgram } from '../../../../extensions/hosted/go/index.ts';
 import type { Program } from '../../../../extensions/hosted/program.ts';
+import { getInputs, withInputs } from '../../../../loader/inputs.ts';
 import { drive, hasGo, writeProject } from '../../support/languages.ts';
 
 const COMMANDS = join(import.meta.dirname, 'testdata/commands.go');
@@ -56,6 +58,26 @@ describe.skipIf(!hasGo())('a Go program', () => {
     ['one of several programs in a folder', { ...module, 'other.go': 'package main\nfunc main() {}' }, 'main.go'],
   ])('is built from %s', (_, files, path) => {
     expect(drive(loadGoProgram(join(writeProject(files), path))).log).toEqual(['found']);
+  });
+
+  test.each([
+    ['a module', { 'go.mod': module['go.mod'] }],
+    ['a folder without a module', {}],
+  ])('of %s has its embedded files as inputs, which no output may replace', (_, files) => {
+    const folder = writeProject({
+      ...files,
+      'main.go': main,
+      'text.go': 'package main\nimport _ "embed"\n//go:embed "my text.*"\nvar text string',
+      'my text.json': '1',
+      'report.json': '2',
+    });
+    const inputs = withInputs(() => {
+      loadGoProgram(folder);
+      return getInputs();
+    });
+    expect(['my text.json', 'report.json'].filter((name) => isAmong(join(folder, name), inputs))).toEqual([
+      'my text.json',
+    ]);
   });
 
   test('has an identity that covers all of its files, in any folder', () => {
