@@ -1,5 +1,5 @@
 /** What npm's `prepare` changes, with the real npm. Only the build itself is left out. */
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
@@ -31,6 +31,20 @@ test.each(['', '--install-links'])('"npm install FOLDER %s" leaves the clone as 
   await type(project, `npm install --offline ${flag} "${clone}"`);
   expect(read(clone, 'package.json')).toBe(FILES['package.json']);
   expect(read(clone, 'README.md')).toBe(FILES['README.md']);
+});
+
+test('"npm pack" into a folder that is missing fails, and leaves the README as it was', async () => {
+  const { clone } = createFolders();
+  expect(await type(clone, 'npm pack --pack-destination missing', [1, 254])).toMatch(/ENOENT.*missing/);
+  expect(read(clone, 'README.md')).toBe(FILES['README.md']);
+});
+
+test.each(['missing --dry-run', 'out'])('"npm pack FOLDER --pack-destination %s" packs', async (flags) => {
+  const { clone, project } = createFolders();
+  mkdirSync(join(project, 'out'));
+  await type(project, `npm pack "${clone}" --pack-destination ${flags}`);
+  // This clone has no `postpack`, which would restore them.
+  expect(read(clone, 'README.md')).toBe('[manual](build/docs/a.md)');
 });
 
 test('an install from git has no scripts, and its links lead into build/', async () => {
