@@ -12,7 +12,7 @@ import { chooseScenario } from './find.ts';
 import { type Edits, loadSource, type Source } from './load.ts';
 import { InputError } from './process/errors.ts';
 import { readScenario } from './read.ts';
-import { isRemoval, isVaried, parseFactors, parseSetting, readScenarioFactors, type VaryOptions } from './vary.ts';
+import { isRemoval, listOverridden, parseFactors, readScenarioFactors, type VaryOptions } from './vary.ts';
 
 export interface VariedSource extends Source {
   /** Its levels of the factors that have several. */
@@ -50,8 +50,10 @@ export async function loadExperiment(
   const combinations = combineLevels(factors);
   // An HTML file stores one text for all runs, so each text gets the data files of all.
   const alternatives = combinations.map((levels) => listOverrides(levels, given));
+  const labelOf = (levels: readonly Level[]) =>
+    levels.flatMap((level, index) => (varied.includes(factors[index]) ? level.label : [])).join(', ');
   const load = async (levels: readonly Level[], more: readonly string[] = []): Promise<VariedSource> => {
-    const label = levels.flatMap((level, index) => (varied.includes(factors[index]) ? level.label : [])).join(', ');
+    const label = labelOf(levels);
     const edits = levels.flatMap((level) => level.edits);
     const set = [...listOverrides(levels, given), ...more];
     const seed = edits.some(({ path }) => path === 'seed') ? undefined : options.seed;
@@ -73,9 +75,8 @@ export async function loadExperiment(
       levels: Object.fromEntries(factors.map((factor, index) => [factor.name, levels[index].label])),
     };
   };
-  for (const [path] of given.map(parseSetting))
-    if (isVaried(path, factors))
-      warn(`warning: --set ${path} has no effect, because --vary sets ${path} for each run\n`);
+  const runs = combinations.map((levels) => ({ label: labelOf(levels), paths: listOverridden(given, levels) }));
+  for (const text of describeOverridden(runs)) warn(`warning: ${text}\n`);
   const sources: VariedSource[] = [];
   for (const levels of combinations) sources.push(await load(levels));
   const plans = sources.map(({ plan }) => plan);
@@ -84,6 +85,16 @@ export async function loadExperiment(
   for (const [index, more] of overrides.entries())
     if (more.length > 0) sources[index] = await load(combinations[index], more);
   return { factors: varied.map((factor) => factor.name), sources, defaults: lines };
+}
+
+/** One sentence for each path of `--set` that the levels of some run replace. */
+function describeOverridden(runs: readonly { label: string; paths: readonly string[] }[]): readonly string[] {
+  return [...new Set(runs.flatMap(({ paths }) => paths))].map((path) => {
+    const labels = runs.flatMap(({ label, paths }) => (paths.includes(path) ? `"${label}"` : []));
+    if (labels.length === runs.length) return `--set ${path} has no effect, because --vary sets ${path} for each run`;
+    const where = `${labels.length === 1 ? 'run' : 'runs'} ${labels.join(', ')}`;
+    return `--set ${path} has no effect in the ${where}, because --vary sets ${path} there`;
+  });
 }
 
 /** The order is that of a study. A named level may repeat edits of `--set` at its end. */

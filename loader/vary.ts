@@ -17,8 +17,10 @@ import {
 } from '../sim/scenario/syntax/tree.ts';
 import { treeFromOverride } from '../sim/scenario/syntax/yaml.ts';
 import {
+  type Edit,
   type Factor,
   GRID,
+  type Level,
   parseFactor,
   removesEntry,
   SCENARIO_FACTOR,
@@ -102,12 +104,48 @@ export function parseFactors(written: RawMap, options: readonly string[], proble
   );
 }
 
-/** Whether one of the factors gives this setting several values. */
-export function isVaried(path: string, factors: readonly Factor[]): boolean {
-  return factors.some(({ levels }) => {
-    const own = levels.flatMap(({ edits }) => edits.filter((edit) => edit.path === path));
-    return new Set(own.map(toOverride)).size > 1;
-  });
+/** Whether the levels of one factor differ in this setting, or in a part of it. A level may also leave it out. */
+function isVaried(path: string, factors: readonly Factor[]): boolean {
+  const describe = ({ edits }: Level) =>
+    edits
+      .flatMap(listLeaves)
+      .filter((leaf) => contains(path, leaf.path) || contains(leaf.path, path))
+      .map(toOverride)
+      .toSorted()
+      .join('\n');
+  return factors.some(({ levels }) => new Set(levels.map(describe)).size > 1);
+}
+
+/** The paths of `--set`, or of parts of its values, that the levels of one run replace. */
+export function listOverridden(set: readonly string[], levels: readonly Level[]): readonly string[] {
+  const given = set.filter((text) => !isRemoval(text)).map(parseSetting);
+  const overrides = given.map(([path, value]) => toOverride({ path, value }));
+  const edits = levels.flatMap((level) => level.edits);
+  const paths = given.flatMap(([path, value]) =>
+    listLeaves({ path, value }).flatMap((leaf) => {
+      const last = edits.findLast((edit) => contains(edit.path, leaf.path));
+      // A named level may end with edits of `--set`.
+      if (last === undefined || overrides.includes(toOverride(last))) return [];
+      return contains(last.path, path) ? path : last.path;
+    }),
+  );
+  return [...new Set(paths)];
+}
+
+type Setting = Pick<Edit, 'path' | 'value'>;
+
+/** `network: { loss: 1% }` as `network.loss: 1%`. An empty map or list stays one value. */
+function listLeaves({ path, value }: Setting): readonly Setting[] {
+  const parts = isRawMap(value) || Array.isArray(value) ? Object.entries(value) : [];
+  if (parts.length === 0) return [{ path, value }];
+  return parts.flatMap(([key, part]) => listLeaves({ path: `${path}.${key}`, value: part }));
+}
+
+/** Whether `inner` is `outer` or a part of it. A path may omit the index of an entry: `workload.lookup.rate`. */
+function contains(outer: string, inner: string): boolean {
+  const withoutIndex = (path: string) => path.replace(/^([^.]+)\.\d+\./, '$1.');
+  const isPrefix = (start: string, path: string) => `${path}.`.startsWith(`${start}.`);
+  return isPrefix(outer, inner) || isPrefix(withoutIndex(outer), inner) || isPrefix(outer, withoutIndex(inner));
 }
 
 /** The level ends with those edits that it could undo. */
@@ -164,8 +202,14 @@ function parseAssignment(option: string, text: string, read: Read): readonly [st
 /** `64,256,1024`, or a range: `1..5`, or `{ from: 64, to: 1024, times: 2 }`. */
 const parseLevels: Read = (option, written) => {
   const text = written.replace(/^(\d+)\.\.(\d+)$/, '{ from: $1, to: $2, step: 1 }');
-  return parseValue(option, text.startsWith('{') ? text : `[${text}]`);
+  return parseValue(option, isOneMap(text) ? text : `[${text}]`);
 };
+
+/** A map alone is a range, or has named levels. Before a comma, it is the first level. */
+function isOneMap(text: string): boolean {
+  const list = treeFromOverride(`[${text}]`, '', new Problems(''));
+  return text.startsWith('{') && (list?.kind === 'list' ? list.items.length === 1 : !/\}\s*,/.test(text));
+}
 
 /** As in a scenario, so a name such as `0010` stays text. @param option with its path, if it has one. */
 export const parseValue: Read = (option, text) => {

@@ -12,6 +12,17 @@ writeFiles(folder, {
   'near.csv': '0,10\n10,0\n',
   'far.csv': '0,90\n90,0\n',
   'ring.yaml': 'system: chord\nnodes: 2\nduration: 1s\nnetwork: { matrix: { file: near.csv } }\n',
+  'levels.yaml': `system: chord
+nodes: 2
+duration: 9s
+workload: [lookup: { rate: 1/s }]
+vary:
+  one: { a: {}, b: { network.latency: 200ms } }
+  maps: { a: { network: { latency: 5ms } }, b: { network: { latency: 200ms } } }
+  keys: { a: { network.latency: 5ms }, b: { network.latency: 200ms } }
+  load: { a: { workload.0.lookup.rate: 2/s }, b: { workload.0.lookup.rate: 3/s } }
+  same: { a: { network.latency: 5ms, nodes: 3 }, b: { network.latency: 5ms, nodes: 4 } }
+`,
 });
 
 test('the text of the first run, which an HTML file stores for all, has the data files of each', async () => {
@@ -26,4 +37,46 @@ test('the text of the first run, which an HTML file stores for all, has the data
 test('a level of the seed comes before --seed, also if it is the only one', async () => {
   const { out } = await command([join(folder, 'ring.yaml'), '--seed', '3', '--vary', 'seed=5', '--json']);
   expect(JSON.parse(out).scenario.seed).toBe('5');
+});
+
+async function loadLevels(vary: string, ...set: string[]) {
+  const warnings: string[] = [];
+  const context = { env: {}, systems: async () => systems, warn: (text: string) => warnings.push(text) };
+  const { sources } = await loadExperiment(join(folder, 'levels.yaml'), { vary: [vary], set }, context);
+  return { plans: sources.map(({ plan }) => plan), warnings };
+}
+
+const listSettings = ({ plans }) => plans.map(({ network, workload }) => [network, workload[0].arrivals]);
+
+test.each([
+  ['one', 'network.latency=50ms', 'network.latency has no effect in the run "b"'],
+  ['maps', 'network.latency=50ms', 'network.latency has no effect, because'],
+  ['keys', 'network={ latency: 50ms }', 'network.latency has no effect, because'],
+  ['load', 'workload.lookup.rate=9/s', 'workload.lookup.rate has no effect, because'],
+])('the levels of --vary %s keep their difference with --set %s', async (vary, set, warning) => {
+  const loaded = await loadLevels(vary, set);
+  const [a, b] = listSettings(loaded);
+  expect(a).not.toEqual(b);
+  expect(b).toEqual(listSettings(await loadLevels(vary))[1]);
+  expect(loaded.warnings).toEqual([expect.stringContaining(warning)]);
+});
+
+test.each([
+  ['maps', 'network.loss=1%'],
+  ['keys', 'network={ loss: 1% }'],
+  ['same', 'network.latency=50ms'],
+])('each run of --vary %s gets --set %s, in which the levels do not differ', async (vary, set) => {
+  const [loaded, plain] = [await loadLevels(vary, set), await loadLevels(vary)];
+  for (const [index, settings] of listSettings(loaded).entries())
+    expect(settings).not.toEqual(listSettings(plain)[index]);
+  expect(loaded.warnings).toEqual([]);
+});
+
+test.each([
+  ['{ joins: 1/s },null', [1, 0]],
+  ['null,{ joins: 1/s }', [0, 1]],
+  ['{ joins: 1/s, leaves: 1/s },{ joins: 2/s }', [1, 1]],
+])('a map is a level like any other in --vary churn=%s', async (levels, counts) => {
+  const { plans } = await loadLevels(`churn=${levels}`);
+  expect(plans.map(({ churn }) => churn.length)).toEqual(counts);
 });

@@ -38,6 +38,12 @@ export function describeIgnoredOptions(
   return set
     .map((text) => text.split('=')[0].trim())
     .filter((path) => !sourcesOfMeasures.includes(path))
-    .filter((path) => cells.every((cell) => new Set(cell.set.filter((edit) => edit.startsWith(`${path}=`))).size > 1))
+    .filter((path) => cells.every((cell) => isReplaced(path, cell.set)))
     .map((path) => `--set ${path} has no effect, because the study sets ${path} for each cell`);
+}
+
+/** Whether a later edit gives another value to the path, or to a map that contains it. */
+function isReplaced(path: string, edits: readonly string[]): boolean {
+  const first = edits.find((edit) => edit.startsWith(`${path}=`));
+  return first !== undefined && first !== edits.findLast((edit) => `${path}.`.startsWith(`${edit.split('=')[0]}.`));
 }

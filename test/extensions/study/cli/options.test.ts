@@ -71,6 +71,11 @@ test('a study warns if --set names a key that the study varies', async () => {
   expect(describeIgnoredOptions(options, (await load(options)).study)).toEqual([expect.stringContaining('nodes')]);
 });
 
+test('a study warns if a factor replaces the map in which --set has changed a key', async () => {
+  const options = { set: ['network.loss=2%'], vary: ['network={ latency: 1ms },{ latency: 2ms }'] };
+  expect(describeIgnoredOptions(options, (await load(options)).study)).toEqual([expect.stringContaining('loss')]);
+});
+
 test.each([
   ['a valid one chooses the default measures', 'heard', undefined, 0],
   ['an invalid one is ignored', 'herd', undefined, 1],
