@@ -1,12 +1,13 @@
 /**
- * A kind of operation in the workload that never succeeded, or was mostly skipped. That is no failure:
- * a full disk or a missing quorum rightly refuses every write.
+ * A kind of operation in the workload that never succeeded or was mostly skipped, or an entry that made no
+ * request. That is no failure: a full disk or a missing quorum rightly refuses every write.
  */
 import { sumOf } from '../../base/collections.ts';
 import { formatNumber } from '../../base/format.ts';
 import type { Symptom } from '../../contract/advice.ts';
 import { measuredTime } from '../../scenario/measured.ts';
 import type { Plan } from '../../scenario/plan.ts';
+import type { Simulation } from '../../simulation/simulation.ts';
 import { hasNoSuccess, type OperationsReport } from '../metrics/operations.ts';
 import type { AssessedRun } from './run.ts';
 
@@ -23,13 +24,18 @@ export function findIdleWorkloads({ simulation, statistics, properties = [] }: A
   return statistics.operations.flatMap((entry) => {
     const { operation: subject, plural, skipped, begun } = entry;
     const hasFewSkips = skipped > 0 && skipped < NEGLIGIBLE_SHARE * total;
-    if (!isInWorkload(subject, plan) || (hasFewSkips && begun === 0)) return [];
+    if (!isInWorkload(subject, plan)) return [];
     if (!hasFewSkips && isMostlySkipped(entry, plan)) {
       const counts = `${formatNumber(skipped)} ${plural} were skipped, and ${formatNumber(begun)} began`;
       return { subject, evidence: `${counts}: the clients had nothing to request. So the load is lower than written.` };
     }
-    if (!hasVerdict || hasSuccess(entry)) return [];
-    return { subject, evidence: `No ${plural} succeeded: ${describeEndings(entry)}.` };
+    const hasFailed = hasVerdict && !hasSuccess(entry);
+    // Requests that all failed matter more than an entry that made none.
+    if (skipped > 0 && hasSilentEntry(subject, simulation) && !(hasFailed && begun > 0)) {
+      const skips = `The clients had nothing to request, so the run has skipped ${formatNumber(skipped)} of the ${plural}.`;
+      return { subject, evidence: `A workload of "${subject}" made no request. ${skips}` };
+    }
+    return hasFailed ? { subject, evidence: `No ${plural} succeeded: ${describeEndings(entry)}.` } : [];
   });
 }
 
@@ -41,6 +47,13 @@ export function listTestedOperations(plan: Plan, operations: readonly Operations
 function isInWorkload(operation: string, plan: Plan): boolean {
   const { untilUs } = measuredTime(plan);
   return plan.workload.some((load) => load.operation === operation && load.fromUs < untilUs);
+}
+
+/** Whether an entry of the workload with this operation has begun, and has made no request. */
+function hasSilentEntry(operation: string, simulation: Simulation): boolean {
+  return simulation.plan.workload.some(
+    (load, index) => load.operation === operation && load.fromUs < simulation.nowUs && !simulation.hasRequested(index),
+  );
 }
 
 /** A watch need not end. */

@@ -32,6 +32,15 @@ test('a workload with nothing to request gets a warning, even without expectatio
 });
 
 test.each([
+  ['is rare', { addArea: { every: '5s', by: 'user2' } }],
+  ['is a closed loop', { addArea: { clients: 1, think: '5s', by: 'user2' } }],
+  ['has a twin with requests', ...['user2', 'user1'].map((by) => ({ addArea: { every: '5s', by } }))],
+])('a workload whose draws are all skipped gets a warning, also if it %s', (_, ...loads) => {
+  const scenario = { nodes: 2, duration: '10s', workload: [{ listAreas: { every: '50ms' } }, ...loads] };
+  expect(warn(news, scenario)).toEqual([expect.stringContaining('A workload of "addArea" made no request')]);
+});
+
+test.each([
   ['no run', [FAILED], true],
   ['only some runs', [FAILED, { count: 1 }], false],
 ])('a search in which an operation succeeds in %s', async (_, echoes, warns) => {
