@@ -2,9 +2,11 @@
 import { findMetric } from '../../sim/contract/metric-table.ts';
 import { propertiesOf } from '../../sim/contract/progress.ts';
 import type { System } from '../../sim/protocol.ts';
-import { didYouMean } from '../../sim/scenario/errors/problem.ts';
+import { describeValue, didYouMean } from '../../sim/scenario/errors/problem.ts';
 import { loadScenario, type Problem } from '../../sim/scenario/load.ts';
+import { asRawMap, entriesOf, isRawMap, readDuration } from '../../sim/scenario/syntax/raw.ts';
 import { systemsWith } from './scenario.ts';
+import type { Times } from './times.ts';
 
 const OPTIONS = [
   ...['nodes', 'participants', 'duration', 'variant', 'traits', 'config', 'network', 'churn', 'supervise', 'script'],
@@ -12,12 +14,71 @@ const OPTIONS = [
   ...['runs', 'seconds', 'seed', 'test', 'overdue', 'errorBudget', 'writes', 'calm', 'strict', 'version', 'processing'],
 ];
 
-/** The same problem with its path in the options, and with a hint that fits them. */
-export function relocateProblem(
-  problem: Problem,
+/** Those options of the user that the generated scenario has in another form. */
+interface Written {
+  readonly writes?: object;
+  readonly config?: unknown;
+  readonly churn?: unknown;
+  readonly calm?: unknown;
+}
+
+/** The same problems in terms of the options. @param times with the defaults that `fuzz` has chosen. */
+export function relocateProblems(
+  problems: readonly Problem[],
   system: System,
-  { writes, config }: { readonly writes?: object; readonly config?: unknown },
-): Problem {
+  written: Written,
+  times: Times,
+): readonly Problem[] {
+  const relocated = problems
+    .map((problem) => relocateProblem({ ...problem, file: 'fuzz' }, system, written))
+    .map((problem) => relocateChurn(relocateTime(problem, written, times), written));
+  // The scenario has the start of the calm phase in several places.
+  return relocated.filter(
+    ({ path }, index) =>
+      !['calm', 'duration'].includes(path) || relocated.findLastIndex((each) => each.path === path) === index,
+  );
+}
+
+/** `fuzz` writes the deadlines, the default of `calm`, and that time as the end of churn and writes. */
+function relocateTime(problem: Problem, written: Written, { calm, within, duration }: Times): Problem {
+  const ended = describeEnded(written);
+  const [, property] = /^expect\.\d+\.(.+)/.exec(problem.path) ?? [];
+  if (property !== undefined && problem.expected.startsWith('a deadline no later')) {
+    const hasCalm = calm !== undefined;
+    const end = hasCalm ? `fuzz ends ${ended} at ${calm}, and ` : '';
+    const remedy = `Set a longer "duration", ${hasCalm ? 'an earlier "calm", ' : ''}or a shorter "within"`;
+    return { ...problem, path: 'eventually', found: `"${property}"`, hint: `${end}"within" is ${within}. ${remedy}` };
+  }
+  const [, section, key] = /^(churn|writes)\.([^.]+)\.until$/.exec(problem.path) ?? [];
+  const entry = section === 'churn' ? entriesOf({ churn: written.churn }, section)[+key] : Object(written.writes)[key];
+  const isAddedEnd = section !== undefined && asRawMap(entry).until === undefined;
+  if (!(isAddedEnd || problem.path === 'calm') || problem.found !== describeValue(calm)) return problem;
+  const isTooLate = (readDuration(calm) ?? 0) >= (readDuration(duration) ?? Infinity);
+  if (written.calm !== undefined || !isTooLate)
+    return { ...problem, path: 'calm', expected: problem.expected.replace('`from`', `\`from\` of ${section}`) };
+  const expected = `more than ${calm}, because fuzz ends ${ended} at that time`;
+  return { ...problem, path: 'duration', found: describeValue(duration), expected, hint: null };
+}
+
+/** What stops when the calm phase begins, in words. */
+function describeEnded({ churn, writes }: Written): string {
+  const isEndless = entriesOf({ churn }, 'churn').some((entry) => asRawMap(entry).until === undefined);
+  const names = [...(writes ? ['"writes"'] : []), ...(isEndless ? ['churn without "until"'] : [])];
+  return names.join(' and ') || 'the faults';
+}
+
+/** Churn without an end has become a list, and each entry has got `until`. */
+function relocateChurn(problem: Problem, { churn }: Written): Problem {
+  const [, index, rest] = /^churn\.(\d+)(.*)/.exec(problem.path) ?? [];
+  if (index === undefined) return problem;
+  const entry = entriesOf({ churn }, 'churn')[Number(index)];
+  const isWhole = rest === '' && problem.found?.startsWith('a map');
+  const path = isRawMap(churn) ? `churn${rest}` : problem.path;
+  return { ...problem, path, found: isWhole ? describeValue(entry) : problem.found };
+}
+
+/** The same problem with its path in the options, and with a hint that fits them. */
+function relocateProblem(problem: Problem, system: System, { writes, config }: Written): Problem {
   const [section, ...inner] = problem.path.split('.');
   const key = inner.at(-1) ?? '';
   const isUnknown = problem.found?.startsWith('unknown key');

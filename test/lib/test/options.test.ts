@@ -67,6 +67,7 @@ test('churn without an end stops at the calm phase, if a deadline must follow it
   const load = (checks) => loadVariations(chord, { nodes: 4, churn: { joins: '6/min' }, ...checks }, Error).base;
   const endUs = (checks) => planForSeed(load(checks), '1', systemsWith(chord)).churn[0].untilUs;
   expect(endUs({ eventually: ['ideal ring'], calm: '40s' })).toBe(40e6);
+  expect(endUs({ eventually: ['ideal ring'], churn: { joins: '6/min', until: undefined } })).toBe(30e6);
   expect(endUs({ always: ['at most one ring'], duration: '2m' })).toBeGreaterThan(40e6);
 });
 
