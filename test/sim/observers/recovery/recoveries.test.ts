@@ -4,6 +4,7 @@
  */
 import { describe, expect, vi } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
+import { markTested } from '../../../../sim/contract/strictness.ts';
 import { allProcesses, Simulation } from '../../../../sim/index.ts';
 import { defineMachine, defineOperations, defineSystem, eachLive } from '../../../../sim/protocol.ts';
 import { countFailedRequests } from '../../../../sim/report/recoveries.ts';
@@ -226,13 +227,23 @@ describe('in the five systems', () => {
         'no client is cut off': { ...property, ...changed, check },
       };
       return {
-        recoveries: report(text, { ...system, transientProperties }).recoveries,
+        recoveries: report(text, markTested({ ...system, transientProperties })).recoveries,
         checks: check.mock.calls.length,
       };
     };
     const [selective, always] = [observe({}), observe({ touchedByJudge: undefined })];
     expect(selective.recoveries).toEqual(report(text, { ...system, isBuiltIn: false }).recoveries);
     expect(selective.checks).toBeLessThan(always.checks);
+  });
+
+  test('a check that a user has replaced is repeated, although it inherits `touchedBy`', () => {
+    const news = systems.get('news');
+    const name = 'every area is served';
+    const check = (world) => eachLive(world, ({ state }) => (state.queue?.length > 0 ? 'is busy' : null));
+    const derived = { ...news, properties: { ...news.properties, [name]: { ...news.properties[name], check } } };
+    const text = `{ system: news, variant: hardened, nodes: 4, duration: 20s,
+      faults: { at: 5s, degrade: { latency: 1ms, for: 10s } }, workload: { publish: { rate: 1/s, from: 8s, until: 12s } } }`;
+    expect(report(text, derived).recoveries).toMatchObject([{ state: `"${name}" holds again` }]);
   });
 
   test('a damage that lasts is not checked again while nothing changes', () => {
