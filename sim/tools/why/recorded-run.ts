@@ -1,8 +1,8 @@
 /** Plays a run once more, and records its steps, states and random draws up to a little after the failure. */
 
-import { indices } from '../../base/collections.ts';
 import { SECOND } from '../../base/time.ts';
 import { CONTRACT_RULES } from '../../contract/contract-violation.ts';
+import { allProcesses } from '../../contract/helpers.ts';
 import type { Address } from '../../contract/protocol-types.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { type RecordedAction, RecordedDraws } from '../../engine/recorded-draws.ts';
@@ -111,7 +111,7 @@ export class RecordedRun {
     const graceUs = Math.min(Math.max(Math.floor(question.us / 20), 2 * SECOND), 15 * SECOND);
     this.untilUs = this.deadlineUs ?? question.us + graceUs;
     yield* this.recordUntil(this.untilUs, () => false);
-    const all = indices(run.world.size).map((address) => run.world.process(address));
+    const all = allProcesses(run.world);
     const named = (name: string) => all.find((process) => process.name === name);
     this.context = { ...this.context, world: { size: all.length, process: (address) => all[address], named } };
     this.read = () => {};
