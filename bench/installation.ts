@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { orNull } from '../loader/process/errors.ts';
 
 export const ROOT = fileURLToPath(new URL('..', import.meta.url));
-export const CACHE = join(ROOT, 'out/bench');
+const CACHE = join(ROOT, 'out/bench');
 
 /** `./peerscope`, `npm run sim`, or the command of the packed and installed package. */
 export const STARTS = ['script', 'npm', 'package'] as const;

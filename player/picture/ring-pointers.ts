@@ -46,7 +46,7 @@ export interface Pointer {
 }
 
 export const isWrongPointer = ({ to, right }: Pointer) => to !== right;
-export const hasCrashed = ({ state }: Pick<ShownNode, 'state'>) => state === 'stopped' || state === 'stale';
+const hasCrashed = ({ state }: Pick<ShownNode, 'state'>) => state === 'stopped' || state === 'stale';
 export const hasStopped = (node: Pick<ShownNode, 'state'>) => hasCrashed(node) || node.state === 'gone';
 
 type ProcessNode = ShownNode & { readonly process: Address };
@@ -107,7 +107,7 @@ export function listDamage({ peers }: RingState): readonly RingPeer[] {
   return [...new Set(centres)].sort((a, b) => Number(hasCrashed(b)) - Number(hasCrashed(a)) || byAge(a, b));
 }
 
-export const byAge = (a: RingPeer, b: RingPeer) => (a.changedUs ?? 0) - (b.changedUs ?? 0);
+const byAge = (a: RingPeer, b: RingPeer) => (a.changedUs ?? 0) - (b.changedUs ?? 0);
 
 /** From the peer that has the pointer to the one to which it should lead, with both. */
 function listGap(peers: readonly RingPeer[], from: number, { kind, right }: Pointer): readonly RingPeer[] {

@@ -26,7 +26,7 @@ export type Turn = Span & (Happening | { readonly kind: 'request' });
 /** The turn of a request, and that of a wrong result. */
 export const TURN_US = 6 * SECOND;
 /** No subject gives way before this time, so that it can be read. */
-export const MIN_TURN_US = 4 * SECOND;
+const MIN_TURN_US = 4 * SECOND;
 /** Wrong results have at most a third of the time. */
 const BETWEEN_RESULTS_US = 3 * TURN_US;
 

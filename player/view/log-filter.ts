@@ -55,7 +55,7 @@ function splitList(text: string): readonly string[] {
   return text.split(',').filter((each) => each !== '');
 }
 
-export function matchesFilter(filter: Filter, entry: LogEntry, texts: Texts): boolean {
+function matchesFilter(filter: Filter, entry: LogEntry, texts: Texts): boolean {
   const { nodes, kinds, words } = filter;
   if (kinds.length > 0 && !kinds.includes(entry.kind)) return false;
   if (nodes.length > 0) {

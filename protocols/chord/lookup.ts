@@ -51,7 +51,7 @@ export function toRoute({ key, hops, timeouts, deadAnswers, trail }: LookupResul
 }
 
 /** The trace as a path: from the first peer asked to the last one. */
-export function toPath(trail: LookupTrace | null): readonly Peer[] {
+function toPath(trail: LookupTrace | null): readonly Peer[] {
   if (trail === null) return NONE;
   const path: Peer[] = [];
   for (let at: LookupTrace | null = trail; at !== null; at = at.before) path.push(at.peer);

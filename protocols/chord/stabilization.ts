@@ -182,7 +182,7 @@ export const onPredecessorChecked: ResponseHandlers['checkPredecessor'] = (state
 /**
  * Asks the successor for its list. This peer's list is then the successor, followed by that list.
  */
-export function reconcile(state: PeerState, ctx: ChordContext): PeerState {
+function reconcile(state: PeerState, ctx: ChordContext): PeerState {
   const head = state.successors[0];
   if (!isOther(state.me, head)) return state;
   return ask(state, head, GET_NEIGHBOURS, { kind: 'reconcile', head, round: true }, ctx);

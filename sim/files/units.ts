@@ -30,7 +30,7 @@ export function parseUnit(word: string): Unit | undefined {
 }
 
 /** `delay (us)`, `delay [us]`, `delay_us`, `delayUs` or `us`. */
-export function unitInName(name: string, allowed: readonly Unit[]): Unit | undefined {
+function unitInName(name: string, allowed: readonly Unit[]): Unit | undefined {
   const [, inBrackets = ''] = /(?:^|\/)[^([/]*[([]([^/]*)[)\]]/.exec(name) ?? [];
   const words = [...wordsOf(inBrackets), ...wordsOf(name).slice(-1)];
   return words.map(parseUnit).find((unit) => unit !== undefined && allowed.includes(unit));

@@ -95,7 +95,7 @@ function chooseFitting(layouts: readonly (() => Block)[], width: number, height 
 }
 
 /** A line for each measure. In a study of one cell, it also names the lowest and the highest run. */
-export function listLines(columns: readonly Column[], palette: Palette, width: number): Block {
+function listLines(columns: readonly Column[], palette: Palette, width: number): Block {
   if (columns.length === 0) return [];
   const names = columns.some(({ extremes }) => extremes.length > 0) ? [['lowest run'], ['highest run']] : [];
   const layOut = (most: number) => () => {

@@ -78,8 +78,7 @@ export function emptyStop({ stops }: Draft, place: StopLocation): DraftStop {
   return { id, place, title: '', note: '', ask: '', choices: [], isShort: false, panel: null, hide: [] };
 }
 
-export const compareLocations = (a: StopLocation, b: StopLocation): number =>
-  comparePositions(a, b) || a.timeUs - b.timeUs;
+const compareLocations = (a: StopLocation, b: StopLocation): number => comparePositions(a, b) || a.timeUs - b.timeUs;
 
 /**
  * The draft with a new or changed stop. A stop that is new at its location comes after the others

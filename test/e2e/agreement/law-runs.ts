@@ -115,15 +115,7 @@ export function anyRun(system: string): fc.Arbitrary<LawRun> {
 }
 
 /** The edits of the starter, as `--set` takes them. The network loses nothing. */
-export function listOverrides({
-  system,
-  variant,
-  seed,
-  settings,
-  hasWrites,
-  hasChurn,
-  faults,
-}: LawRun): readonly string[] {
+function listOverrides({ system, variant, seed, settings, hasWrites, hasChurn, faults }: LawRun): readonly string[] {
   const { size, reads, writes } = STARTERS[system];
   // In a line, no peer has enough neighbours for a quorum.
   const fits = (entry: string) => !(entry.includes('quorum') && settings.includes('config.topology=line'));

@@ -36,7 +36,7 @@ export function simulated(text: string): Simulation {
   return simulation;
 }
 
-export function reportFor(simulation: Simulation): Report {
+function reportFor(simulation: Simulation): Report {
   const transcript = { answers: 'all', only: [] } as const;
   return reportOf(simulation, { title: '', file: 'sweep.yaml', overrides: [], transcript });
 }

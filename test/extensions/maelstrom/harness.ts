@@ -14,7 +14,7 @@ export const programPath = (name: string) => fileURLToPath(new URL(`./testdata/$
 export const loadProgram = (name: string, bug?: string) =>
   loadScript(programPath(name), bug === undefined ? [] : [bug]);
 
-export const SHORT_TEST: Omit<TestOptions, 'workload'> = {
+const SHORT_TEST: Omit<TestOptions, 'workload'> = {
   nodes: 3,
   timeLimit: 3,
   rate: 30,

@@ -20,7 +20,7 @@ export function testMachineTranscripts(testFolder: string, fixture: Fixture, nam
 }
 
 /** Returns the transcript with the present output below each command, indented. */
-export function playTranscript(transcript: string, fixture: Fixture): string {
+function playTranscript(transcript: string, fixture: Fixture): string {
   const definitions = readDefinitions(transcript);
   let driver: Driver | null = null;
 

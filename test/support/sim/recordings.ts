@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { systems } from '../../../protocols/registry.ts';
 import type { Plan } from '../../../sim/index.ts';
 import type { Recording, RecordingOrigin } from '../../../sim/recording/recording.ts';
@@ -10,10 +9,6 @@ export function planFrom(text: string, overrides: readonly string[] = [], seed?:
   const loaded = loadScenario(text, options);
   if (!loaded.ok) throw new Error(formatProblems(loaded.problems, text));
   return loaded.plan;
-}
-
-export function shipped(name: string): string {
-  return readFileSync(`scenarios/${name}`, 'utf8');
 }
 
 export function originOf(text: string, overrides: readonly string[] = []): RecordingOrigin {
@@ -39,19 +34,4 @@ faults:
   - { at: 30s, crash: { nodes: n2, restart: after 10s } }
 expect:
   - version monotonic: always
-`;
-
-/** Seven peers of Chord, one of which joins late: an event that starts a process counts twice. */
-export const CHORD = `\
-system: chord
-variant: paper
-seed: 3
-nodes: 6
-duration: 40s
-config: { idBits: 8, successors: 3 }
-churn: { joins: 0.2/s, crashes: 0.1/s, from: 5s, until: 30s }
-workload:
-  - lookup: { rate: 2/s }
-expect:
-  - at least one ring: always
 `;

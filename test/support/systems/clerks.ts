@@ -152,7 +152,7 @@ export const clerks = defineSystem<ClerkTypes>({
   describe: { operation: ({ kind }) => kind, outcome: ({ kind }) => kind },
 }) as unknown as System;
 
-export const CLERKS = new Map([['clerks', clerks]]);
+const CLERKS = new Map([['clerks', clerks]]);
 
 /** The plan of ten seconds with these lines of a scenario. */
 export function clerksPlan(lines: string) {

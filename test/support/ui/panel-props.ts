@@ -10,7 +10,6 @@ import type { OperationRecord, Plan } from '../../../sim/index.ts';
 import type { Scenario } from '../../../sim/scenario/load.ts';
 import { initialScreen, type Ui } from '../../../tui/model/ui.ts';
 import type { Size } from '../../../tui/screen/surface.ts';
-import { getTheme, type Theme } from '../../../tui/screen/theme.ts';
 
 export const RELAY_SCENARIO: Scenario = {
   head: 'Shows: numbers go round.',
@@ -19,8 +18,6 @@ export const RELAY_SCENARIO: Scenario = {
   text: '# Shows: numbers go round.\nsystem: relay\nduration: 10s\n',
   file: 'relay.yaml',
 };
-
-export const PLAIN_THEME: Theme = getTheme('none');
 
 /** A player that has come to that virtual time. */
 export function playedTo(plan: Plan, timeUs: number): Player {

@@ -60,7 +60,7 @@ function tryScenario(exercise: Exercise, fields: Fields): string | FieldError {
   }
 }
 
-export const toRun = (file: string, text: string): RunData => ({
+const toRun = (file: string, text: string): RunData => ({
   engine: version ?? '',
   scenario: { file, text },
   seed: null,

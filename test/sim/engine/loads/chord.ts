@@ -6,7 +6,7 @@ import { chord } from '../../../../protocols/chord/index.ts';
 import { type Plan, planOf, SECOND, Simulation } from '../../../../sim/index.ts';
 
 /** The workload's own length. */
-export const CHORD_DURATION_US = 1_000 * SECOND;
+const CHORD_DURATION_US = 1_000 * SECOND;
 
 /** Like other simulators, it reads no gauges. Like the command, it keeps few records of operations. */
 export function chordRun(nodes: number): Simulation {
