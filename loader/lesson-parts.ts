@@ -1,6 +1,6 @@
 /** Finds the parts of a lesson that has several: in their files, or in one HTML file. */
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { parse } from 'yaml';
 import { readEmbeddedParts } from '../player/lesson/embedded-parts.ts';
@@ -80,7 +80,10 @@ function listNeighbours(file: string, env: Env): readonly string[] {
 
 /** Also of a draft. Most of these files are no input of the command, so they do not count as read. */
 function peekAtPart(file: string, env: Env): PartFile | null {
-  const text = decodeTextLossy(readFileSync(resolveUserPath(file, env)));
+  const path = resolveUserPath(file, env);
+  // Reading a named pipe would wait for a writer.
+  if (!statSync(path).isFile()) return null;
+  const text = decodeTextLossy(readFileSync(path));
   if (!/\bpart\W+\d/.test(text)) return null;
   const { lesson, sheet }: Partial<Recording> = parse(text, { logLevel: 'error' });
   return lesson?.part === undefined || sheet !== undefined ? null : { file, name: lessonName(file), details: lesson };

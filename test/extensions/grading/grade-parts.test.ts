@@ -99,3 +99,8 @@ test('a submission of one part, as earlier releases wrote it, is graded as that 
   const sheet = { name: 'Ana', notes: '', work: { ...NO_PROGRESS, ...RIGHT } };
   expect(await grade({ ...first, sheet })).toMatchObject({ task: 'Waiting, part 1', answers: grades('first try') });
 });
+
+test('without a terminal, an HTML file names no command that would open the same part again', async () => {
+  const { out } = await sim(['replay', '--lesson', writeHtmlFile(), '--no-tui']);
+  expect(out).toMatch(/^Next: .*\n {2}It is in the same file\./m);
+});
