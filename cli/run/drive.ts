@@ -19,7 +19,7 @@ export interface DriveOptions {
 }
 
 /** How long a batch should take: short enough for Ctrl-C and for smooth progress. */
-const BATCH_MS = 30;
+export const BATCH_MS = 30;
 /** Events between two readings of the clock. They are few, because events can become slow at any time. */
 const MAX_SLICE = 32;
 

@@ -16,7 +16,7 @@ import { EXIT, type ExitCode, exitAfter, exitFor } from '../shell/exit-code.ts';
 import { Progress } from '../shell/progress.ts';
 import { printLines, type Shell } from '../shell/shell.ts';
 import { isColoured } from '../shell/terminal.ts';
-import { playAll } from './drive.ts';
+import { BATCH_MS, playAll } from './drive.ts';
 import { printComparison } from './side-by-side-table.ts';
 
 /** Each of these writes or shows what only a single run has. */
@@ -35,7 +35,6 @@ const OF_ONE_RUN = [
   'keys',
   'cast',
 ] as const;
-const BATCH_MS = 30;
 
 export async function runSideBySide(loaded: LoadedExperiment, options: RunOptions, shell: Shell): Promise<ExitCode> {
   const { sources, factors } = loaded;

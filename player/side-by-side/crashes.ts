@@ -3,10 +3,9 @@
  * its two indexes, or just a peer, so the shares of a row say little without these sentences.
  */
 import { counted, formatNumber, joinWithAnd } from '../../sim/base/format.ts';
-import type { Simulation } from '../../sim/index.ts';
+import { allProcesses, type Simulation } from '../../sim/index.ts';
 import type { Firing } from '../../sim/observers/recovery/fault-log.ts';
 import { findPeerRole } from '../../sim/scenario/common-names.ts';
-import { listProcesses } from './fairness.ts';
 import { formatList, formatTime } from './format.ts';
 import type { Track } from './track.ts';
 
@@ -14,7 +13,7 @@ import type { Track } from './track.ts';
 export function groupServers(simulation: Simulation) {
   const peerRole = findPeerRole(simulation.plan.system);
   return Map.groupBy(
-    listProcesses(simulation).filter(({ role }) => role !== peerRole),
+    allProcesses(simulation.world).filter(({ role }) => role !== peerRole),
     ({ role }) => role,
   );
 }
@@ -31,7 +30,7 @@ export function describeCrash(crash: Firing, track: Track): readonly string[] {
   const peerRole = findPeerRole(simulation.plan.system);
   // A process without a host of its own has the name of its host.
   const clients = victims.filter(({ role, name, host }) => role === peerRole && name !== host);
-  const all = listHosts(listProcesses(simulation).slice(0, track.findCensus(crash).size));
+  const all = listHosts(allProcesses(simulation.world).slice(0, track.findCensus(crash).size));
   return [
     `At ${formatTime(crash.began.us)}, ${hosts.length} of ${all.length} hosts crashed: ${formatList(hosts)}.`,
     ...(clients.length === 0 ? [] : [`${counted(clients.length, 'client')} went down too.`]),

@@ -3,8 +3,7 @@
  * happened, and trusts no scenario: with the same seed, another setting can make churn crash other peers.
  */
 import { dequal } from 'dequal';
-import { indices } from '../../sim/base/collections.ts';
-import type { Plan, Simulation } from '../../sim/index.ts';
+import { allProcesses, type Plan, type Simulation } from '../../sim/index.ts';
 import type { Firing } from '../../sim/observers/recovery/fault-log.ts';
 import { findSide, type Split } from '../../sim/observers/recovery/splits.ts';
 import type { Track, TrackedRequest } from './track.ts';
@@ -18,11 +17,9 @@ interface Happening {
   readonly parts: readonly unknown[];
 }
 
-export const listProcesses = ({ world }: Simulation) => indices(world.size).map((address) => world.process(address));
-
 /** Sorted, for each side. */
 export function listHostsBySide(split: Split, simulation: Simulation): readonly (readonly string[])[] {
-  const bySide = Map.groupBy(listProcesses(simulation), ({ address }) => findSide(split, address));
+  const bySide = Map.groupBy(allProcesses(simulation.world), ({ address }) => findSide(split, address));
   return split.sides.map((_, side) => [...new Set(bySide.get(side)?.map(({ host }) => host))].sort());
 }
 

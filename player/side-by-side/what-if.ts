@@ -1,6 +1,5 @@
 /** A fault in all runs at once. It names hosts, because only they are the same in all systems. */
-import type { Action } from '../../sim/index.ts';
-import { listProcesses } from './fairness.ts';
+import { type Action, allProcesses } from '../../sim/index.ts';
 import type { Track } from './track.ts';
 
 export type HostFault = 'crash' | 'restart' | 'partition' | 'heal';
@@ -16,7 +15,7 @@ export interface HostRow {
 /** The hosts that all runs have at that step. */
 export function listHosts(tracks: readonly Track[], step: number): readonly HostRow[] {
   const byRun = tracks.map(({ simulation, sizes }) =>
-    Map.groupBy(listProcesses(simulation).slice(0, sizes[step]), ({ host }) => host),
+    Map.groupBy(allProcesses(simulation.world).slice(0, sizes[step]), ({ host }) => host),
   );
   return [...byRun[0].keys()].flatMap((host) => {
     const names = byRun.map((hosts) => hosts.get(host)?.map(({ name }) => name) ?? []);
