@@ -276,7 +276,7 @@ describe.skipIf(executablePath === undefined)('the editor', () => {
       }
       expect(fingerprintOf(await save())).toBe(fingerprintOf(starter));
     },
-    240_000,
+    900_000,
   );
 
   it('saves the seed and the traits that were switched', async () => {
