@@ -79,6 +79,8 @@ export async function loadExperiment(
   for (const text of describeOverridden(runs)) warn(`warning: ${text}\n`);
   const sources: VariedSource[] = [];
   for (const levels of combinations) sources.push(await load(levels));
+  const twins = describeTwins(sources);
+  if (twins !== null) warn(`warning: ${twins}\n`);
   const plans = sources.map(({ plan }) => plan);
   checkJudges(plans);
   const { overrides, lines } = shareDefaults(plans);
@@ -95,6 +97,13 @@ function describeOverridden(runs: readonly { label: string; paths: readonly stri
     const where = `${labels.length === 1 ? 'run' : 'runs'} ${labels.join(', ')}`;
     return `--set ${path} has no effect in the ${where}, because --vary sets ${path} there`;
   });
+}
+
+/** Names the first two labels of one run, as when `--set` has removed the entry in which their levels differ. */
+function describeTwins(sources: readonly VariedSource[]): string | null {
+  const bySettings = Map.groupBy(sources, ({ plan }) => JSON.stringify([plan.seed, plan.rawScenario]));
+  const same = bySettings.values().find((group) => group.length > 1);
+  return same === undefined ? null : `the runs "${same[0].label}" and "${same[1].label}" have the same settings`;
 }
 
 /** The order is that of a study. A named level may repeat edits of `--set` at its end. */

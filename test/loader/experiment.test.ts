@@ -73,6 +73,18 @@ test.each([
 });
 
 test.each([
+  ['load', 'workload.0=', '"a" and "b"'],
+  ['workload.0.lookup.rate=2/s,3/s', 'workload.0=', '"2/s" and "3/s"'],
+])('a warning says that the runs of --vary %s are one run after --set %s', async (vary, set, runs) => {
+  const { warnings } = await loadLevels(vary, set);
+  expect(warnings).toEqual([`warning: the runs ${runs} have the same settings\n`]);
+});
+
+test('runs that differ only in their seeds get no warning', async () => {
+  expect((await loadLevels('seed=1,2')).warnings).toEqual([]);
+});
+
+test.each([
   ['{ joins: 1/s },null', [1, 0]],
   ['null,{ joins: 1/s }', [0, 1]],
   ['{ joins: 1/s, leaves: 1/s },{ joins: 2/s }', [1, 1]],

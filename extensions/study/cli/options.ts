@@ -30,7 +30,7 @@ function withRepeat(root: Tree, given: unknown): Tree {
   return put(root, ['repeat'], isRawMap(written) && isRawMap(given) ? { ...written, ...given } : given, '--repeat');
 }
 
-/** Warnings about each `--set` that a factor or another key of the study overrides in all cells. */
+/** Warnings about each `--set` that a factor or another key of the study overrides in some cells. */
 export function describeIgnoredOptions(
   { set = [] }: StudyOverrides,
   { cells, sourcesOfMeasures = [] }: Study,
@@ -38,8 +38,12 @@ export function describeIgnoredOptions(
   return set
     .map((text) => text.split('=')[0].trim())
     .filter((path) => !sourcesOfMeasures.includes(path))
-    .filter((path) => cells.every((cell) => isReplaced(path, cell.set)))
-    .map((path) => `--set ${path} has no effect, because the study sets ${path} for each cell`);
+    .flatMap((path) => {
+      const count = cells.filter((cell) => isReplaced(path, cell.set)).length;
+      if (count === 0) return [];
+      if (count === cells.length) return `--set ${path} has no effect, because the study sets ${path} for each cell`;
+      return `--set ${path} has no effect in ${count} of ${cells.length} cells, because the study sets ${path} there`;
+    });
 }
 
 /** Whether a later edit gives another value to the path, or to a map that contains it. */

@@ -76,6 +76,14 @@ test('a study warns if a factor replaces the map in which --set has changed a ke
   expect(describeIgnoredOptions(options, (await load(options)).study)).toEqual([expect.stringContaining('loss')]);
 });
 
+test('a study warns if only some levels replace --set, and counts their cells', async () => {
+  const options = { set: ['network.loss=2%'] };
+  const study = { ...STUDY, vary: { nodes: [2, 3], net: { a: {}, b: {}, c: { 'network.loss': '9%' } } } };
+  expect(describeIgnoredOptions(options, (await load(options, study)).study)).toEqual([
+    '--set network.loss has no effect in 2 of 6 cells, because the study sets network.loss there',
+  ]);
+});
+
 test.each([
   ['a valid one chooses the default measures', 'heard', undefined, 0],
   ['an invalid one is ignored', 'herd', undefined, 1],
