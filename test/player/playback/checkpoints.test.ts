@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Checkpoints } from '../../../player/playback/checkpoints.ts';
 import type { Checkpoint } from '../../../sim/index.ts';
+import { isLong } from '../../support/long.ts';
 import { times } from '../fixtures.ts';
 
 /** Only where it is matters here. */
@@ -53,7 +54,7 @@ describe('checkpoints', () => {
   /** Pushes all others out of the recent ones. */
   const age = (store: Checkpoints) => times(1_000, () => store.keepRecent(at(1e9)));
 
-  it.each([
+  it.runIf(isLong).each([
     ['are fewer if each holds a megabyte of its own', () => new Uint8Array(1e6), 12, 40],
     [
       'are not fewer if they share it',

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { modify } from '../../../lib/modify/modify.ts';
 import { chord } from '../../../protocols/chord/index.ts';
 import { defineSystem, planOf, Simulation } from '../../../sim/index.ts';
+import { isLong } from '../../support/long.ts';
 import { root } from '../../support/repository.ts';
 
 const idle = { start: () => 0, handle: (state: number) => state };
@@ -26,7 +27,7 @@ test('a system that a program puts into a plan is not taken for the tested one',
   expect(new Simulation(plan).plan).toBe(plan);
 });
 
-test('a built-in system is tested, whatever else a program has imported', () => {
+test.runIf(isLong)('a built-in system is tested, whatever else a program has imported', () => {
   const program = `import { chord } from './protocols/chord/index.ts';
     import { planOf } from './sim/scenario/plan-of.ts';
     console.log(planOf(chord).isTested);`;

@@ -7,6 +7,7 @@ import { renderFrame } from '../../../tui/frame.tsx';
 import { SideBySideControls } from '../../../tui/side-by-side/controls.ts';
 import { SideBySideScreen } from '../../../tui/side-by-side/screen.tsx';
 import { createExperiment, PARTITION } from '../../player/side-by-side/experiments.ts';
+import { isLong } from '../../support/long.ts';
 import { TestClock } from '../../support/ui/clock.ts';
 
 const TWO_SYSTEMS = createExperiment({ chord: [PARTITION], gossip: ['system=gossip', PARTITION] });
@@ -85,7 +86,7 @@ test('x crashes a host in all runs, and t takes that back', () => {
 const BRANCH = ['s', ...'ana', 'enter', 'x', 'c', 'escape'];
 const BOOKMARK = ['b', ...'look', 'enter'];
 
-test.each([
+test.runIf(isLong).each([
   ['a branch', BRANCH, 'This branch is not saved'],
   ['a branch that is not on the screen', [...BRANCH, 't'], 'Another branch is not saved'],
   ['a bookmark', BOOKMARK, 'Some bookmarks are not recorded'],
@@ -99,7 +100,7 @@ test.each([
   expect(controls.opened).toBeNull();
 });
 
-test('a saved branch has the faults of all runs too, and Esc then does not ask', () => {
+test.runIf(isLong)('a saved branch has the faults of all runs too, and Esc then does not ask', () => {
   const { controls, press, files } = open();
   press('x', 'down', 'c', 'right', 'enter', ...BRANCH, 'w', 'enter', 'escape');
   expect([...files.values()]).toEqual([expect.stringMatching(/crashHost: .*west-2.*crash: .*ana/s)]);

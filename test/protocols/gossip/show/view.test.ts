@@ -51,7 +51,8 @@ describe('the view', () => {
   });
 
   test('shows a window around the selected peer', () => {
-    const large = new Simulation<GossipTypes>(planOf(gossip, { nodes: 150, durationUs: MINUTE }));
+    const settings = { strategy: 'push' };
+    const large = new Simulation<GossipTypes>(planOf(gossip, { nodes: 150, durationUs: MINUTE, settings }));
     large.runUntil(40 * SECOND);
     for (const selected of [0, 75, 149]) {
       const { matrix } = viewWith(large.world, large.judged as JudgeState, selected, []);

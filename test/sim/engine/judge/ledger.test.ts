@@ -8,6 +8,7 @@ import { Simulation } from '../../../../sim/simulation/simulation.ts';
 import { scenarioForSeed } from '../../../../sim/tools/hunt/variation/swarm.ts';
 import { hunted } from '../../../support/cli/commands.ts';
 import { loadText, SYSTEMS } from '../../../support/load-text.ts';
+import { isLong } from '../../../support/long.ts';
 import { fc, test } from '../../../support/property.ts';
 
 /** What the system says to an operation, and after how many seconds. It says nothing to one without an entry. */
@@ -154,7 +155,7 @@ describe('the ledger', () => {
     version: fc.nat(4),
   });
 
-  test.prop([fc.array(call, { minLength: 3, maxLength: 12 }), fc.nat(14)], { numRuns: 80 })(
+  test.prop([fc.array(call, { minLength: 3, maxLength: 12 }), fc.nat(14)], { numRuns: isLong ? 80 : 20 })(
     'agrees with a plain model',
     (drawn: Call[], second: number) => {
       const downAt = second + 0.5;

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { defineMachine, defineSystem, Simulation } from '../../../../sim/index.ts';
 import { checkCounts } from '../../../support/engine/invariants.ts';
 import { loadText } from '../../../support/load-text.ts';
-import { runs } from '../../../support/long.ts';
+import { isLong, runs } from '../../../support/long.ts';
 import { talkers } from '../../../support/systems/talkers.ts';
 
 function planOf(system, scenario: object) {
@@ -58,26 +58,29 @@ describe('the guarantee', () => {
       workload: { chat: { rate, until: '25s' } },
     }));
 
-  test('under all faults, a prefix arrives, both ends learn of the end, and a checkpoint repeats the run', async () => {
-    const reasons = {};
-    const property = fc.property(scenarios, fc.nat(25_000_000), (scenario, middleUs) => {
-      const run = new Simulation(planOf(talkers, scenario));
-      run.runUntil(middleUs);
-      const middle = run.snapshot();
-      run.run();
-      const { fingerprint, judged, world } = run;
-      expect(talkers.properties.prefix.check(world, judged)).toBeNull();
-      expect(talkers.properties.settled.check(world)).toBeNull();
-      expect(run.countInFlight()).toBe(0);
-      checkCounts(run);
-      Object.assign(reasons, judged.reasons);
-      run.restore(middle);
-      run.run();
-      expect(run.fingerprint).toBe(fingerprint);
-    });
-    await fc.assert(property, { numRuns: Math.max(40, runs(200)) });
-    expect(Object.keys(reasons).sort()).toEqual(['closed', 'refused', 'reset', 'timeout', 'unreachable']);
-  });
+  test.runIf(isLong)(
+    'under all faults, a prefix arrives, both ends learn of the end, and a checkpoint repeats the run',
+    async () => {
+      const reasons = {};
+      const property = fc.property(scenarios, fc.nat(25_000_000), (scenario, middleUs) => {
+        const run = new Simulation(planOf(talkers, scenario));
+        run.runUntil(middleUs);
+        const middle = run.snapshot();
+        run.run();
+        const { fingerprint, judged, world } = run;
+        expect(talkers.properties.prefix.check(world, judged)).toBeNull();
+        expect(talkers.properties.settled.check(world)).toBeNull();
+        expect(run.countInFlight()).toBe(0);
+        checkCounts(run);
+        Object.assign(reasons, judged.reasons);
+        run.restore(middle);
+        run.run();
+        expect(run.fingerprint).toBe(fingerprint);
+      });
+      await fc.assert(property, { numRuns: Math.max(40, runs(200)) });
+      expect(Object.keys(reasons).sort()).toEqual(['closed', 'refused', 'reset', 'timeout', 'unreachable']);
+    },
+  );
 });
 
 /** Process 0 sends `count` numbers to process 1 at 1 s. Each process logs its inputs with their times. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { simulate } from '../../../../lib/test/simulate.ts';
 import { gossip } from '../../../../protocols/gossip/index.ts';
+import { isLong } from '../../../support/long.ts';
 
 /** Each peer that gets a rumor forwards it once, to five peers. The updates are made at 0 s, 9.95 s and 14 s. */
 const SCENARIO = {
@@ -23,12 +24,15 @@ test.each([
   expect(run.metric('traffic per site')).toBeCloseTo(5 * (1 - run.metric('residue')));
 });
 
-test.each([1, 2, 3, 4])('a further window changes no digit of the whole traffic, with seed %d', (seed) => {
-  const scenario = { seed, nodes: 12, duration: '40s', variant: 'hardened', config: { t1: '3s' } };
-  const measure = (more) =>
-    simulate(gossip, { ...scenario, ...more })
-      .finish()
-      .metric('traffic per site');
-  const expected = ['7s', '19s'].map((from) => ({ 'traffic per site': { 'at least': 0, from } }));
-  expect(measure({ expect: expected })).toBe(measure({}));
-});
+test.runIf(isLong).each([1, 2, 3, 4])(
+  'a further window changes no digit of the whole traffic, with seed %d',
+  (seed) => {
+    const scenario = { seed, nodes: 12, duration: '40s', variant: 'hardened', config: { t1: '3s' } };
+    const measure = (more) =>
+      simulate(gossip, { ...scenario, ...more })
+        .finish()
+        .metric('traffic per site');
+    const expected = ['7s', '19s'].map((from) => ({ 'traffic per site': { 'at least': 0, from } }));
+    expect(measure({ expect: expected })).toBe(measure({}));
+  },
+);

@@ -211,7 +211,7 @@ describe('in the five systems', () => {
     expect(report(text).recoveries).toEqual(recoveries);
   });
 
-  test.each([
+  test.runIf(isLong).each([
     ['news', 'commission1', 'read'],
     ['supernode', 'supernode-1', 'search'],
     ['superpeer', 'superpeer-1', 'search'],
