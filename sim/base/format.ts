@@ -80,9 +80,9 @@ interface Titled {
   readonly file: string;
 }
 
-/** A scenario without a title has the path of its file instead, and a path keeps its case. */
+/** A scenario without a title has the end of its file's path instead, and a path keeps its case. */
 export function formatTitle({ title, file }: Titled): string {
-  return title === file ? title : capitalize(title);
+  return file.endsWith(title) ? title : capitalize(title);
 }
 
 /** The title without the full stop that it has if it comes from the head of the file. */

@@ -92,6 +92,7 @@ test.each([
   ['a ring. It heals.', 'A ring. It heals.', 'A ring. It heals'],
   ['a small ring.', 'A small ring.', 'A small ring'],
   ['runs/ring.yaml', 'runs/ring.yaml', 'runs/ring.yaml'],
+  ['ring.yaml', 'ring.yaml', 'ring.yaml'],
 ])('the title %s of runs/ring.yaml is shown as %s', (title, sentence, short) => {
   expect(formatTitle({ title, file: 'runs/ring.yaml' })).toBe(sentence);
   expect(headline({ title, file: 'runs/ring.yaml' })).toBe(short);
