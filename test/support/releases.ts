@@ -1,2 +1,2 @@
 /** Tests that read its files call `needs('the git history')`. */
-export const LAST_RELEASE = { version: '0.21.0', commit: '6035bea72' };
+export const LAST_RELEASE = { version: '0.22.0', commit: 'f8aecb52d' };
