@@ -4,7 +4,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { parse } from 'yaml';
 import { readEmbeddedParts } from '../player/lesson/embedded-parts.ts';
-import type { RunData } from '../player/run-data.ts';
+import type { RunData } from '../player/recording/run-data.ts';
 import { decodeTextLossy } from '../sim/files/text.ts';
 import { extractEmbeddedRun } from '../sim/recording/html-file.ts';
 import { type LessonDetails, listLessonParts } from '../sim/recording/lesson/course.ts';

@@ -7,3 +7,6 @@ export interface Clock {
   /** The same, as soon as pending input and signals have been handled. */
   soon(call: () => void): () => void;
 }
+
+/** Whether the slice is over. */
+export type IsTimeUp = () => boolean;

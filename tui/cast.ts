@@ -5,8 +5,8 @@
  */
 
 import type { Clock } from '../player/clock.ts';
-import { isChapter } from '../player/playback/event-markers.ts';
-import type { Session } from '../player/session.ts';
+import type { Session } from '../player/session/session.ts';
+import { isChapter } from '../player/timeline/event-markers.ts';
 import { Controls, type ControlsOptions } from './controls.ts';
 import { renderFrame } from './frame.tsx';
 import type { ScriptStep } from './keys/script.ts';

@@ -1,7 +1,7 @@
 /** One frame without a terminal, for casts, documents and tests. */
 import { renderToString } from 'ink';
-import { Dashboard } from './components/dashboard.tsx';
 import type { Controls } from './controls.ts';
+import { Dashboard } from './dashboard.tsx';
 
 /** The rows of the screen. */
 export function renderFrame(controls: Controls): readonly string[] {

@@ -4,7 +4,6 @@
 import { createInterface } from 'node:readline';
 import { formatSettingValue } from '../../player/lesson/exercise.ts';
 import { describeGoal, runAttemptToEnd } from '../../player/lesson/exercise-runs.ts';
-import { Figures } from '../../player/lesson/figure.ts';
 import { figureLines } from '../../player/lesson/figure-text.ts';
 import {
   actionForLetter,
@@ -32,7 +31,8 @@ import {
   settingLines,
   taskLines,
 } from '../../player/lesson/text-lines.ts';
-import { openSession } from '../../player/session.ts';
+import { Figures } from '../../player/session/lesson-figures.ts';
+import { openSession } from '../../player/session/session.ts';
 import { escapeDeep, escapeText } from '../../sim/base/escape.ts';
 import { formatTitle } from '../../sim/base/format.ts';
 import { formatDuration, type Plan } from '../../sim/index.ts';

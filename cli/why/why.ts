@@ -1,7 +1,7 @@
 /** `why`: the bug behind a wrong result or a violated property, a counterexample, and its conditions. */
 
 import { resolveLesson } from '../../loader/find.ts';
-import { explanationToJson } from '../../player/explain.ts';
+import { explanationToJson } from '../../player/why/explain.ts';
 import type { WhyOptions } from '../commands/failures.ts';
 import { showExplanation } from '../findings/explain.ts';
 import { EXIT, type ExitCode } from '../shell/exit-code.ts';

@@ -4,7 +4,7 @@
  */
 
 import { goalSentence, resultValue } from '../../player/lesson/goal-text.ts';
-import type { Injection } from '../../player/playback/timeline.ts';
+import type { Injection } from '../../player/timeline/timeline.ts';
 import { formatContractViolation, type Plan, Simulation } from '../../sim/index.ts';
 import { evaluateExpectations } from '../../sim/report/expectations/assess.ts';
 import { type ExpectationResult, overallOutcome } from '../../sim/report/expectations/result.ts';

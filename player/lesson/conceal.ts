@@ -1,11 +1,15 @@
 /** Removes from the view what would give away the answer to a lesson's question. */
 import type { Address, OperationRecord, SceneTable, Simulation } from '../../sim/index.ts';
 import type { HiddenPart } from '../../sim/recording/recording.ts';
-import { plainText, toneOf } from '../picture/legend.ts';
-import type { ShownNode, ShownScene } from '../picture/scene.ts';
-import { completeBoxes, completeGrid, completeMessages } from '../picture/scene-parts.ts';
-import { CHOSEN, INVOLVED, ORDINARY } from '../picture/weight.ts';
-import type { ViewModel } from '../view/view-model.ts';
+import { toneOf } from '../scene/legend.ts';
+import { completeBoxes, completeGrid, completeMessages } from '../scene/scene-parts.ts';
+import { withLessonTable } from '../scene/scene-tables.ts';
+import type { ShownNode, ShownScene } from '../scene/shown-scene.ts';
+import { CHOSEN, INVOLVED, ORDINARY } from '../scene/weight.ts';
+import type { ViewModel } from '../view-model/view-model.ts';
+import { plainText } from '../wording/rich-text.ts';
+import type { Texts } from '../wording/texts.ts';
+import { findViewer, hiddenParts, type LessonProgress, stopBeingAnswered } from './progress.ts';
 
 /** @param viewer the process from whose point of view the stop is shown. */
 export function concealAnswer(
@@ -105,4 +109,22 @@ function sceneSeenBy(viewer: Address, simulation: Simulation): ShownScene | null
     boxes: completeBoxes(scene, simulation),
   };
   return { ...scene, ...parts, marks: nodes, arrows: [], steps: undefined, stepsBack: false, now, detail };
+}
+
+/** Hides what would answer the lesson's question, and adds the table of the process that it is about. */
+export function adaptToLesson(
+  view: ViewModel,
+  lesson: LessonProgress,
+  simulation: Simulation,
+  texts: Texts,
+): ViewModel {
+  const viewer = findViewer(lesson, simulation.world);
+  const shown = concealAnswer(view, hiddenParts(lesson), simulation, viewer);
+  // A trip hides nothing, so the table of the next step would give its answer away.
+  const owner = findViewer(lesson, simulation.world, stopBeingAnswered(lesson) ?? lesson.state.stop);
+  return {
+    ...shown,
+    warnings: [],
+    scene: withLessonTable(concealCallouts(shown.scene), owner, owner === null ? '' : texts.name(owner)),
+  };
 }

@@ -1,7 +1,7 @@
 /** The parts of a lesson that one HTML file holds. */
 import { readRecording } from '../../sim/recording/read.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
-import type { RunData } from '../run-data.ts';
+import type { RunData } from '../recording/run-data.ts';
 
 export interface EmbeddedPart {
   /** As `next` has it. */

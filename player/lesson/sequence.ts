@@ -5,10 +5,10 @@
 import { formatDuration } from '../../sim/base/time.ts';
 import type { Address } from '../../sim/index.ts';
 import { MAX_LANES, parseTime, type SequenceFigure } from '../../sim/recording/lesson/figures.ts';
-import type { LogEntry } from '../playback/log-entry.ts';
-import { comparePositions } from '../playback/timeline.ts';
-import { chooseLanes } from '../view/space-time.ts';
-import type { Flight, ViewModel } from '../view/view-model.ts';
+import type { LogEntry } from '../timeline/log-entry.ts';
+import { comparePositions } from '../timeline/timeline.ts';
+import { chooseLanes } from '../view-model/space-time.ts';
+import type { Flight, ViewModel } from '../view-model/view-model.ts';
 
 export interface SequenceDiagram {
   /** The names of the processes, from left to right. */

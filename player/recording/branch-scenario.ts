@@ -19,7 +19,7 @@ import { durationText } from '../../sim/scenario/language/quantities.ts';
 import { withOverrides } from '../../sim/scenario/syntax/overrides.ts';
 import { childOf, type Tree } from '../../sim/scenario/syntax/tree.ts';
 import { treeFromYaml } from '../../sim/scenario/syntax/yaml.ts';
-import { overridesFor, type Timeline } from '../playback/timeline.ts';
+import { overridesFor, type Timeline } from '../timeline/timeline.ts';
 
 /** How the run differs from the scenario's file. */
 export interface Edits {

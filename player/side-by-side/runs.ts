@@ -5,7 +5,7 @@
 import { maxOf } from '../../sim/base/collections.ts';
 import type { Action, Plan } from '../../sim/index.ts';
 import { actionLabel, toScriptEntry } from '../../sim/scenario/label.ts';
-import type { TimedInjection } from '../playback/timeline.ts';
+import type { TimedInjection } from '../timeline/timeline.ts';
 import { Fairness } from './fairness.ts';
 import { Track } from './track.ts';
 

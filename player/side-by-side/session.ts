@@ -4,7 +4,7 @@
  */
 import { SECOND } from '../../sim/base/time.ts';
 import type { Clock } from '../clock.ts';
-import { nextSpeed, SPEEDS, type Speed } from '../playback/speed.ts';
+import { nextSpeed, SPEEDS, type Speed } from '../pacing/speed.ts';
 import { type Board, buildBoard, findShownTime } from './board.ts';
 import { type Attempt, type Experiment, Runs } from './runs.ts';
 import { type HostFault, type HostRow, listHosts, toHostAction } from './what-if.ts';

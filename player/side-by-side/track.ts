@@ -14,7 +14,7 @@ import type { Split } from '../../sim/observers/recovery/splits.ts';
 import { type RequestCounts, type Result, resultOf, UNSERVED_RESULT } from '../../sim/report/requests.ts';
 import { scoreSides } from '../../sim/report/sides.ts';
 import { overdueAfterUs } from '../../sim/scenario/deadlines.ts';
-import type { TimedInjection } from '../playback/timeline.ts';
+import type { TimedInjection } from '../timeline/timeline.ts';
 
 export interface TrackedRequest {
   readonly startUs: number;

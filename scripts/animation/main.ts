@@ -3,7 +3,7 @@
  * Each begins on its last frame, which has the result, and then plays from the start.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { initialSpeed } from '../../player/playback/speed.ts';
+import { initialSpeed } from '../../player/pacing/speed.ts';
 import { systems } from '../../protocols/registry.ts';
 import { loadScenario } from '../../sim/scenario/load.ts';
 import { CastClock, settle } from '../../tui/cast.ts';

@@ -5,8 +5,8 @@ import { translateState } from '../../extensions/web/browser/language/translate-
 import { type PageState, toPageState } from '../../extensions/web/browser/worker/page-state.ts';
 import { PLACEHOLDER, type TranslationFile } from '../../extensions/web/translations/translation-file.ts';
 import { createLesson } from '../../player/lesson/lesson.ts';
-import { plainText } from '../../player/picture/legend.ts';
-import { Session } from '../../player/session.ts';
+import { Session } from '../../player/session/session.ts';
+import { plainText } from '../../player/wording/rich-text.ts';
 import { systems } from '../../protocols/registry.ts';
 import { leavesOf } from '../../sim/base/collections.ts';
 import { readRecording } from '../../sim/recording/read.ts';

@@ -6,7 +6,7 @@ import { parse } from 'yaml';
 import { listRuns, type SiteRun } from '../../extensions/web/cli/contents.ts';
 import { asKey, choiceKey, type SectionName } from '../../extensions/web/translations/translation-file.ts';
 import { splitParagraphs } from '../../player/lesson/note.ts';
-import type { RunData } from '../../player/run-data.ts';
+import type { RunData } from '../../player/recording/run-data.ts';
 import { systems } from '../../protocols/registry.ts';
 import { ENGINE_VERDICTS } from '../../sim/contract/engine-verdicts.ts';
 import { LEDGER_VERDICTS } from '../../sim/contract/ledger.ts';

@@ -2,7 +2,7 @@ import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { loadPlayableRecording } from '../../loader/recording.ts';
-import { isPanel, MAIN_PANELS } from '../../player/view/panels.ts';
+import { isPanel, MAIN_PANELS } from '../../player/view-model/panels.ts';
 import { systems as shipped } from '../../protocols/registry.ts';
 import { looksLikeDraft } from '../../sim/recording/read.ts';
 import { PANELS } from '../../tui/components/panels.ts';

@@ -1,7 +1,7 @@
 /** Plain values for tests of single functions: a test gives only the fields that matter. */
 
-import type { ShownNode, ShownScene } from '../../player/picture/scene.ts';
-import type { LogEntry } from '../../player/playback/log-entry.ts';
+import type { ShownNode, ShownScene } from '../../player/scene/shown-scene.ts';
+import type { LogEntry } from '../../player/timeline/log-entry.ts';
 import type { Arrow, OperationRecord } from '../../sim/index.ts';
 
 export const entryWith = (parts: Partial<LogEntry>): LogEntry => ({

@@ -1,12 +1,12 @@
 /** Sessions on a clock that the test moves, and runs so small that each event can be counted. */
 
-import type { SessionAction } from '../../player/action.ts';
-import { Pacer } from '../../player/playback/pacer.ts';
-import { Player } from '../../player/playback/player.ts';
-import type { Injection } from '../../player/playback/timeline.ts';
-import { Session, type SessionOptions } from '../../player/session.ts';
-import type { SessionState } from '../../player/state.ts';
-import { Follower } from '../../player/view/follower.ts';
+import { Pacer } from '../../player/pacing/pacer.ts';
+import type { SessionAction } from '../../player/session/action.ts';
+import { Session, type SessionOptions } from '../../player/session/session.ts';
+import type { SessionState } from '../../player/session/state.ts';
+import { Follower } from '../../player/step-by-step/follower.ts';
+import { Player } from '../../player/time-travel/player.ts';
+import type { Injection } from '../../player/timeline/timeline.ts';
 import type { Action, System } from '../../sim/index.ts';
 import { loadText } from '../support/load-text.ts';
 import { TestClock } from '../support/ui/clock.ts';

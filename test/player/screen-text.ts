@@ -1,9 +1,9 @@
 /** The state of a session as lines of text: everything that a screen shows. */
 
-import { speedText } from '../../player/playback/speed.ts';
-import type { SessionState } from '../../player/state.ts';
-import type { ViewModel } from '../../player/view/view-model.ts';
-import { whatIfChoices } from '../../player/view/what-if-menu.ts';
+import { speedText } from '../../player/pacing/speed.ts';
+import type { SessionState } from '../../player/session/state.ts';
+import type { ViewModel } from '../../player/view-model/view-model.ts';
+import { whatIfChoices } from '../../player/view-model/what-if-menu.ts';
 import { inLine, linesOf } from '../support/lines-of.ts';
 
 /** What every screen shows, without the parts of `partLines`. */

@@ -1,4 +1,4 @@
-import type { Player } from '../../player/playback/player.ts';
+import type { Player } from '../../player/time-travel/player.ts';
 import { Simulation } from '../../sim/index.ts';
 
 /** The fingerprint of a run that goes straight to the player's position, with the changes of its line. */

@@ -13,9 +13,9 @@
  * After each step come the lines of the screen that it changed.
  */
 import { parse } from 'yaml';
-import { parseSpeed } from '../../player/playback/speed.ts';
-import { Session } from '../../player/session.ts';
-import { whatIfChoices } from '../../player/view/what-if-menu.ts';
+import { parseSpeed } from '../../player/pacing/speed.ts';
+import { Session } from '../../player/session/session.ts';
+import { whatIfChoices } from '../../player/view-model/what-if-menu.ts';
 import { inLine } from '../support/lines-of.ts';
 import { loadText } from '../support/load-text.ts';
 import { TestClock } from '../support/ui/clock.ts';

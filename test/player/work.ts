@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import type { Player } from '../../player/playback/player.ts';
+import type { Player } from '../../player/time-travel/player.ts';
 
 /** Counts the events that a player executes from now on. Its working time passes with that count, on every host. */
 export function countEvents({ simulation }: Player, eventsPerMs = 20) {

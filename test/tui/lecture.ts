@@ -1,8 +1,8 @@
 /** A tour in the dashboard at 80 × 24, as a lecturer opens it. */
 import { readFileSync } from 'node:fs';
-import { initialSpeed } from '../../player/playback/speed.ts';
+import { initialSpeed } from '../../player/pacing/speed.ts';
 import { Replay } from '../../sim/recording/replay.ts';
-import { arrangePanels } from '../../tui/screen/layout.ts';
+import { arrangePanels } from '../../tui/layout/layout.ts';
 import { loadText } from '../support/load-text.ts';
 import { diskWith, playing } from '../support/ui/memory-disk.ts';
 import { openScenario, SMALL } from '../support/ui/open-scenario.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { createLesson } from '../../player/lesson/lesson.ts';
 import { initialProgress, type LessonProgress } from '../../player/lesson/progress.ts';
 import { LESSON_BINDINGS } from '../../tui/keys/bindings.ts';
-import { interpretKey } from '../../tui/keys/press.ts';
+import { interpretKey } from '../../tui/model/press.ts';
 import { promptFor } from '../../tui/model/prompt.ts';
 import type { Ui } from '../../tui/model/ui.ts';
 import { HOMEWORK, solveByHand } from '../support/sim/chord-homework.ts';

@@ -1,8 +1,8 @@
 /** In any shipped scenario, at any moment and size, what the default screen shows can be read. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { plainText } from '../../player/picture/legend.ts';
-import type { ViewModel } from '../../player/view/view-model.ts';
+import type { ViewModel } from '../../player/view-model/view-model.ts';
+import { plainText } from '../../player/wording/rich-text.ts';
 import { briefResult } from '../../tui/components/requests.tsx';
 import type { Ui } from '../../tui/model/ui.ts';
 import { isDrawnWithBoxes } from '../../tui/picture/boxes/boxes.ts';

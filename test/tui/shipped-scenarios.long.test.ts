@@ -1,8 +1,8 @@
 /** Every shipped scenario in the dashboard, without a terminal: what one does to one of them works with each, at every size. */
 import { describe, expect, it } from 'vitest';
 import { Simulation } from '../../sim/index.ts';
+import { arrangePanels } from '../../tui/layout/layout.ts';
 import { divideRows } from '../../tui/picture/picture.ts';
-import { arrangePanels } from '../../tui/screen/layout.ts';
 import { widthOf } from '../../tui/screen/width.ts';
 import { isFull } from '../support/long.ts';
 import { SINGLE_RUNS, scenariosFor } from '../support/shipped.ts';

@@ -1,8 +1,8 @@
-import type { ViewModel } from '../../player/view/view-model.ts';
+import type { ViewModel } from '../../player/view-model/view-model.ts';
 import { sumOf } from '../../sim/base/collections.ts';
+import { arrangePanels } from '../../tui/layout/layout.ts';
+import type { Column } from '../../tui/layout/lists.ts';
 import type { Ui } from '../../tui/model/ui.ts';
-import { arrangePanels } from '../../tui/screen/layout.ts';
-import type { Column } from '../../tui/screen/lists.ts';
 import type { DashboardHarness } from '../support/ui/dashboard.ts';
 
 /** The rows of each panel on the screen, with its heading apart. */

@@ -1,9 +1,9 @@
 /** A user watches a whole run: in no frame is a sentence cut without a sign, or does a number contradict another. */
 import { expect, test } from 'vitest';
-import { plainText } from '../../player/picture/legend.ts';
-import { highlightText, listEventRows } from '../../player/view/highlights.ts';
-import { listUnserved } from '../../player/view/statistics.ts';
-import type { ViewModel } from '../../player/view/view-model.ts';
+import { highlightText, listEventRows } from '../../player/view-model/highlights.ts';
+import { listUnserved } from '../../player/view-model/statistics.ts';
+import type { ViewModel } from '../../player/view-model/view-model.ts';
+import { plainText } from '../../player/wording/rich-text.ts';
 import { sumOf } from '../../sim/base/collections.ts';
 import { isFull, sample } from '../support/long.ts';
 import { plainRows } from '../support/ui/frames.ts';

@@ -2,8 +2,8 @@
 
 import { counted } from '../../sim/base/format.ts';
 import { keyLabel } from '../keys/bindings.ts';
+import { aboutLines } from '../layout/about-lines.ts';
 import { scrollOf } from '../model/ui.ts';
-import { aboutLines } from '../screen/about-lines.ts';
 import { accent, muted } from '../screen/spans.ts';
 import { Panel, type PanelProps, ScrollView } from './panel.tsx';
 

@@ -1,12 +1,12 @@
 /** The comparison of two branches: its progress, then its summary, and below that the table and the first event that differs. */
 
-import type { Comparison as ComparisonData, Difference } from '../../player/compare/compare.ts';
-import type { ComparedRow } from '../../player/compare/outcomes.ts';
-import { formatTime } from '../../player/compare/summary.ts';
-import type { ViewModel } from '../../player/view/view-model.ts';
+import type { Comparison as ComparisonData, Difference } from '../../player/branch-comparison/compare.ts';
+import type { ComparedRow } from '../../player/branch-comparison/outcomes.ts';
+import { formatTime } from '../../player/branch-comparison/summary.ts';
+import type { ViewModel } from '../../player/view-model/view-model.ts';
 import { formatNumber } from '../../sim/base/format.ts';
+import { arrangePanels } from '../layout/layout.ts';
 import type { Ui } from '../model/ui.ts';
-import { arrangePanels } from '../screen/layout.ts';
 import { accent, faint, type Line, muted, plain, spansWidth, strong, styled } from '../screen/spans.ts';
 import { BAD, GOOD, MUTED, PLAIN, STRONG, WARN } from '../screen/style.ts';
 import type { Size, Span } from '../screen/surface.ts';

@@ -1,7 +1,7 @@
 /** The expectations of the scenario, and warnings: summed up in one row, and in full in a panel. */
 
 import { showsOtherRun } from '../../player/lesson/figure.ts';
-import type { ExpectationStatus } from '../../player/view/expectations.ts';
+import type { ExpectationStatus } from '../../player/view-model/expectations.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { isCalm, scrollOf } from '../model/ui.ts';

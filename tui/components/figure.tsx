@@ -6,14 +6,14 @@
 import type { Figure as FigureData, Pane } from '../../player/lesson/figure.ts';
 import { countsText, errorLine, verdictLine } from '../../player/lesson/figure-text.ts';
 import { keyLabel } from '../keys/bindings.ts';
+import { COLUMNS_FOR_TWO_RUNS } from '../layout/layout.ts';
+import { wrapLessonLine } from '../layout/lesson-line.ts';
 import type { Ui } from '../model/ui.ts';
 import { drawPicture } from '../picture/picture.ts';
-import { COLUMNS_FOR_TWO_RUNS } from '../screen/layout.ts';
 import { type Line, muted, styled } from '../screen/spans.ts';
 import { ACCENT, bold, FAINT, type Span } from '../screen/style.ts';
 import { type Size, Surface } from '../screen/surface.ts';
 import { keySpans } from './key-hints.ts';
-import { wrapLessonLine } from './lesson-line.ts';
 import { Panel, type PanelProps } from './panel.tsx';
 import { drawSequence } from './sequence.ts';
 import { Drawing } from './text.tsx';

@@ -1,7 +1,7 @@
 /** The selected node: what its last event changed, its state, its timers, and what it waits for. */
 
-import { changesBetween, listChildren, type TreeLine, tabulate, treeLines } from '../../player/view/state-tree.ts';
-import type { ProcessDetails, ViewModel } from '../../player/view/view-model.ts';
+import type { ProcessDetails, ViewModel } from '../../player/view-model/view-model.ts';
+import { changesBetween, listChildren, type TreeLine, tabulate, treeLines } from '../../player/wording/state-tree.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { isCalm, scrollOf, type Ui } from '../model/ui.ts';

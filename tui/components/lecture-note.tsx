@@ -1,8 +1,8 @@
 /** What a lecture says at this moment. Its bookmarks take the place of the tabs and the footer. */
 import type { LectureView } from '../../player/recording/lecture.ts';
 import { keyLabel } from '../keys/bindings.ts';
+import { describeNextKey, listLectureRows } from '../layout/lecture-rows.ts';
 import type { Ui } from '../model/ui.ts';
-import { describeNextKey, listLectureRows } from '../screen/lecture-rows.ts';
 import { SplitRow } from './text.tsx';
 
 export function LectureNote({ ui, lecture }: { readonly ui: Ui; readonly lecture: LectureView }) {

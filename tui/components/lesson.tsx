@@ -14,12 +14,12 @@ import {
   settingLines,
   taskLines,
 } from '../../player/lesson/text-lines.ts';
-import type { ViewModel } from '../../player/view/view-model.ts';
+import type { ViewModel } from '../../player/view-model/view-model.ts';
 import { keyLabel } from '../keys/bindings.ts';
+import { wrapLessonLine } from '../layout/lesson-line.ts';
 import { scrollOf } from '../model/ui.ts';
 import { muted } from '../screen/spans.ts';
 import { type KeyHint, keySpans } from './key-hints.ts';
-import { wrapLessonLine } from './lesson-line.ts';
 import { Panel, type PanelProps, ScrollView } from './panel.tsx';
 import { TextRow } from './text.tsx';
 

@@ -2,7 +2,7 @@
 
 import { Box } from 'ink';
 import type { ReactNode } from 'react';
-import type { ViewModel } from '../../player/view/view-model.ts';
+import type { ViewModel } from '../../player/view-model/view-model.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import type { PanelName, Ui } from '../model/ui.ts';
 import { faint, type Line, spansWidth, styled } from '../screen/spans.ts';

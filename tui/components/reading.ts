@@ -1,8 +1,8 @@
 /** The text that Page Down and Page Up turn, by the same layout that draws it. */
-import type { ViewModel } from '../../player/view/view-model.ts';
+import type { ViewModel } from '../../player/view-model/view-model.ts';
+import { measurePanel } from '../layout/layout.ts';
 import type { Reading } from '../model/environment.ts';
 import { scrollOf, type Ui } from '../model/ui.ts';
-import { measurePanel } from '../screen/layout.ts';
 import { listCardLines, turnsCard } from './node.tsx';
 import { listExplanationLines } from './why.tsx';
 

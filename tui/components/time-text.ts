@@ -1,5 +1,5 @@
 /** Times and durations, as the dashboard writes them. */
-import type { ViewModel } from '../../player/view/view-model.ts';
+import type { ViewModel } from '../../player/view-model/view-model.ts';
 import { formatDuration } from '../../sim/base/time.ts';
 import type { Ui } from '../model/ui.ts';
 

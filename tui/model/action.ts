@@ -1,5 +1,5 @@
 /** The inputs of the reducer: named actions, text for a prompt, and a new size. */
-import type { SessionAction } from '../../player/action.ts';
+import type { SessionAction } from '../../player/session/action.ts';
 import type { ActionName } from '../keys/bindings.ts';
 import type { Edit } from '../keys/edits.ts';
 import type { Size } from '../screen/surface.ts';

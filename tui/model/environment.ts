@@ -1,5 +1,5 @@
 /** What the reducer knows of the screen and the run. */
-import type { ViewModel } from '../../player/view/view-model.ts';
+import type { ViewModel } from '../../player/view-model/view-model.ts';
 import type { ActionName } from '../keys/bindings.ts';
 import type { Colours } from '../screen/theme.ts';
 import type { PanelName } from './ui.ts';

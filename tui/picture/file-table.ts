@@ -7,7 +7,7 @@ import {
   type ShownFile,
   type ShownFiles,
   summarizeFiles,
-} from '../../player/picture/file-table.ts';
+} from '../../player/scene/file-table.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import { type Line, muted, plain, spansWidth, strong, wrapSpans } from '../screen/spans.ts';
 import type { Size } from '../screen/surface.ts';

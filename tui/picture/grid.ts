@@ -1,6 +1,6 @@
 /** Paints the cells of a grid: `[2:x=1]` is committed, `(2:x=1)` is not, and `┃` is the commit mark. */
 
-import type { PlacedGridCell, SceneLayout } from '../../player/picture/scene-layout.ts';
+import type { PlacedGridCell, SceneLayout } from '../../player/coordinates/scene-layout.ts';
 import type { SceneGridCell } from '../../sim/index.ts';
 import { ACCENT, BAD, bold, FAINT, inverted, MUTED, STRONG, type Style } from '../screen/style.ts';
 import type { Surface } from '../screen/surface.ts';

@@ -1,5 +1,5 @@
 /** The indexes of a scene, as tables side by side. */
-import type { Texts } from '../../player/view/texts.ts';
+import type { Texts } from '../../player/wording/texts.ts';
 import { counted } from '../../sim/base/format.ts';
 import type { SceneIndex } from '../../sim/contract/scene.ts';
 import { firstFitting, ruleSpans } from '../screen/spans.ts';

@@ -2,7 +2,7 @@
  * A tree from the top down. The first child stands below its parent, and the others hang on a line
  * to the right of it. Each leaf has a column of its own.
  */
-import type { Texts } from '../../player/view/texts.ts';
+import type { Texts } from '../../player/wording/texts.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import type { SceneTree } from '../../sim/contract/scene.ts';
 import { ACCENT, MUTED, PLAIN } from '../screen/style.ts';

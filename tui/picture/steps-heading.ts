@@ -1,7 +1,8 @@
 /** The heading above the list of steps, and the route that stands in for a missing list. */
-import { plainText } from '../../player/picture/legend.ts';
-import { listCaptions } from '../../player/picture/partitions.ts';
-import type { ViewModel } from '../../player/view/view-model.ts';
+
+import { listCaptions } from '../../player/coordinates/partitions.ts';
+import type { ViewModel } from '../../player/view-model/view-model.ts';
+import { plainText } from '../../player/wording/rich-text.ts';
 import { firstFitting, flowGroups, ruleSpans, spansWidth, wrapSpans } from '../screen/spans.ts';
 import { ACCENT, BAD, DIMMED, MUTED, PLAIN, type Span, STRONG } from '../screen/style.ts';
 import { type Size, Surface } from '../screen/surface.ts';

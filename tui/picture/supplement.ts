@@ -1,6 +1,6 @@
 /** What stands below a drawing: the indexes, a list, or the tree and the curve of a spreading update. */
-import { isRoster } from '../../player/picture/roster.ts';
-import type { ViewModel } from '../../player/view/view-model.ts';
+import { isRoster } from '../../player/coordinates/roster.ts';
+import type { ViewModel } from '../../player/view-model/view-model.ts';
 import { formatDuration, type RichText, type SceneCurve } from '../../sim/index.ts';
 import { fitGroups, ruleSpans } from '../screen/spans.ts';
 import { ACCENT, MUTED, PLAIN, type Span } from '../screen/style.ts';

@@ -1,6 +1,7 @@
 /** The keys of the screen with several runs. Those for time are the dashboard's. Enter opens one run in an ordinary dashboard. */
 
-import { REAL_TIME } from '../../player/playback/speed.ts';
+import { REAL_TIME } from '../../player/pacing/speed.ts';
+import type { SessionResult } from '../../player/session/state.ts';
 import type { VariedRun } from '../../player/side-by-side/runs.ts';
 import {
   SideBySide,
@@ -9,7 +10,6 @@ import {
   type SideBySideState,
 } from '../../player/side-by-side/session.ts';
 import type { HostFault, HostRow } from '../../player/side-by-side/what-if.ts';
-import type { SessionResult } from '../../player/state.ts';
 import { parseClock } from '../../sim/base/parse-clock.ts';
 import { SECOND } from '../../sim/base/time.ts';
 import { parseDuration } from '../../sim/index.ts';

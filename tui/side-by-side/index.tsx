@@ -1,5 +1,5 @@
 /** Several runs side by side on a real terminal. */
-import { parseSpeed } from '../../player/playback/speed.ts';
+import { parseSpeed } from '../../player/pacing/speed.ts';
 import type { Attempt, Runs } from '../../player/side-by-side/runs.ts';
 import { parseDuration } from '../../sim/index.ts';
 import { DashboardError, type DashboardOptions, detectColours, parseMainPanel } from '../index.ts';

@@ -1,15 +1,15 @@
 /** The screen of several runs: a row for each, and a menu of faults for all of them. */
 import { Box } from 'ink';
-import { speedText } from '../../player/playback/speed.ts';
+import { speedText } from '../../player/pacing/speed.ts';
 import type { Board } from '../../player/side-by-side/board.ts';
 import { formatTime } from '../../player/side-by-side/format.ts';
 import type { SideBySideState } from '../../player/side-by-side/session.ts';
 import { maxOf, sumOf } from '../../sim/base/collections.ts';
 import { Compositor } from '../components/compositor.tsx';
-import type { DashboardProps } from '../components/dashboard.tsx';
 import { Dialog } from '../components/dialog.tsx';
 import { CANCEL, keySpans } from '../components/key-hints.ts';
 import { Drawing, Lines } from '../components/text.tsx';
+import type { DashboardProps } from '../dashboard.tsx';
 import { accent, fitGroups, type Line, muted, plain, spansWidth, strong, warn } from '../screen/spans.ts';
 import { type Size, Surface } from '../screen/surface.ts';
 import { pad, widthOf } from '../screen/width.ts';

@@ -2,9 +2,10 @@
 
 import { validateAnswers } from '../../../player/lesson/instance.ts';
 import { validateFigures } from '../../../player/lesson/validate-figures.ts';
-import { TRUNK } from '../../../player/playback/timeline.ts';
-import { type Bookmark, collectCues } from '../../../player/recording/cues.ts';
+import { collectCues } from '../../../player/recording/cues.ts';
 import { readCues } from '../../../player/recording/parts.ts';
+import type { Bookmark } from '../../../player/timeline/bookmarks.ts';
+import { TRUNK } from '../../../player/timeline/timeline.ts';
 import type { Plan } from '../../../sim/index.ts';
 import { choiceText, listChoices } from '../../../sim/recording/lesson/question.ts';
 import { type ChoiceRule, zChoices } from '../../../sim/recording/lesson/schema.ts';

@@ -1,6 +1,6 @@
 /** Saves a run as one HTML file with the simulator in it, as the command `page` does. */
 
-import type { RunData } from '../../../player/run-data.ts';
+import type { RunData } from '../../../player/recording/run-data.ts';
 import { FORMATS } from '../../../sim/base/formats.ts';
 import { pruneTranslations } from '../translations/prune-translations.ts';
 import { download } from './download.ts';

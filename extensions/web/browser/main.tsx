@@ -5,7 +5,7 @@
 
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
-import type { RunData } from '../../../player/run-data.ts';
+import type { RunData } from '../../../player/recording/run-data.ts';
 import { parseClock } from '../../../sim/base/parse-clock.ts';
 import { takeDroppedRun } from './components/dropped-run.tsx';
 import { OpenFilePage } from './components/files.tsx';

@@ -1,6 +1,6 @@
 /** Reads a file that the user opens: a scenario, a recording, or an HTML file with a run. */
 
-import type { RunData } from '../../../player/run-data.ts';
+import type { RunData } from '../../../player/recording/run-data.ts';
 import { decodeText, decodeTextLossy } from '../../../sim/files/text.ts';
 import { extractEmbeddedRun } from '../../../sim/recording/html-file.ts';
 import { RECORDING_HEADER } from '../../../sim/recording/recording.ts';

@@ -2,8 +2,9 @@
  * A proxy for the session in the worker, with the same `subscribe`, `getSnapshot` and `act`. Each
  * run has a worker of its own. A second worker computes the outline of the run for the timeline.
  */
-import type { SessionAction } from '../../../player/action.ts';
-import type { RunData } from '../../../player/run-data.ts';
+
+import type { RunData } from '../../../player/recording/run-data.ts';
+import type { SessionAction } from '../../../player/session/action.ts';
 import type { SubmissionDetails } from '../../../sim/recording/recording.ts';
 import { download } from './download.ts';
 import { recallWork } from './lesson/progress.ts';

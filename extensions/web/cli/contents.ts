@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { describeError, InputError } from '../../../loader/process/errors.ts';
 import { createLesson, type Lesson } from '../../../player/lesson/lesson.ts';
-import type { RunData } from '../../../player/run-data.ts';
+import type { RunData } from '../../../player/recording/run-data.ts';
 import { headline } from '../../../sim/base/format.ts';
 import { listHostedCode } from '../../../sim/contract/hosting.ts';
 import type { System } from '../../../sim/index.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { FAMOUS } from '../../../loader/famous.ts';
 import { createLesson } from '../../../player/lesson/lesson.ts';
-import type { RunData } from '../../../player/run-data.ts';
+import type { RunData } from '../../../player/recording/run-data.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import type { GalleryEntry } from '../browser/site/contents.ts';
 import { runData } from '../page/html.ts';

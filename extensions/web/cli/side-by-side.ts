@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { loadExperiment } from '../../../loader/experiment.ts';
 import { PROJECT } from '../../../loader/process/installation.ts';
-import type { RunData } from '../../../player/run-data.ts';
+import type { RunData } from '../../../player/recording/run-data.ts';
 import type { System } from '../../../sim/index.ts';
 import { toExperimentData } from '../page/render.ts';
 import type { SiteRun } from './contents.ts';

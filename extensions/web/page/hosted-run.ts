@@ -3,11 +3,11 @@
 import type { Source } from '../../../loader/load.ts';
 import type { Pace } from '../../../loader/process/pace.ts';
 import packageJson from '../../../package.json' with { type: 'json' };
-import type { EventMarker } from '../../../player/playback/event-markers.ts';
-import { findFirstFailure } from '../../../player/playback/first-failure.ts';
-import { Player } from '../../../player/playback/player.ts';
-import type { RunData } from '../../../player/run-data.ts';
-import { prepareExplanation, questionAt } from '../../../player/view/explainer.ts';
+import type { RunData } from '../../../player/recording/run-data.ts';
+import { Player } from '../../../player/time-travel/player.ts';
+import type { EventMarker } from '../../../player/timeline/event-markers.ts';
+import { prepareExplanation, questionAt } from '../../../player/why/explainer.ts';
+import { findFirstFailure } from '../../../player/why/first-failure.ts';
 import { type Plan, Simulation } from '../../../sim/index.ts';
 import { explainRecordedOnly } from '../../../sim/recording/outputs.ts';
 import { Recorder } from '../../../sim/recording/recorder.ts';

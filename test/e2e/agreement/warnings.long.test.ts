@@ -5,7 +5,7 @@ import { estimateRows } from '../../../extensions/study/cli/tables.ts';
 import { listWarnings } from '../../../extensions/study/warnings.ts';
 import { explain, search } from '../../../lib/index.ts';
 import { simulate } from '../../../lib/test.ts';
-import { computeStatistics } from '../../../player/view/statistics.ts';
+import { computeStatistics } from '../../../player/view-model/statistics.ts';
 import { formatWarning } from '../../../sim/contract/advice.ts';
 import { findException, findWarnings, WARNINGS } from '../../../sim/report/warnings/table.ts';
 import { runStudy } from '../../extensions/support/study.ts';

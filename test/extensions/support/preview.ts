@@ -1,5 +1,5 @@
 import { type PreviewResult, runPreview } from '../../../extensions/web/preview.ts';
-import type { Injection } from '../../../player/playback/timeline.ts';
+import type { Injection } from '../../../player/timeline/timeline.ts';
 import { loaded } from '../../support/sim/play.ts';
 
 export function tried(

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type PreviewResult, runPreview } from '../../../extensions/web/preview.ts';
-import { Player } from '../../../player/playback/player.ts';
-import type { Injection } from '../../../player/playback/timeline.ts';
+import { Player } from '../../../player/time-travel/player.ts';
+import type { Injection } from '../../../player/timeline/timeline.ts';
 import { BEATS, crashOf, GREETINGS, playerOf, QUIET } from '../../player/open.ts';
 import { loadText } from '../../support/load-text.ts';
 import { loaded } from '../../support/sim/play.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { concealAnswer } from '../../../player/lesson/conceal.ts';
-import type { ViewModel } from '../../../player/view/view-model.ts';
+import type { ViewModel } from '../../../player/view-model/view-model.ts';
 import { type Scene, Simulation, type System } from '../../../sim/index.ts';
 import type { HiddenPart } from '../../../sim/recording/recording.ts';
 import { loadText } from '../../support/load-text.ts';

@@ -1,7 +1,7 @@
 /** A branch as a scenario: its text gives the run that was on the screen. */
 import { describe, expect, it } from 'vitest';
-import { type Injection, TRUNK } from '../../../player/playback/timeline.ts';
 import { branchScenario } from '../../../player/recording/branch-scenario.ts';
+import { type Injection, TRUNK } from '../../../player/timeline/timeline.ts';
 import { systems } from '../../../protocols/registry.ts';
 import { loadScenario } from '../../../sim/scenario/load.ts';
 import { loadText, runText } from '../../support/load-text.ts';

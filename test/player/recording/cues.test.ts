@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type Injection, TRUNK } from '../../../player/playback/timeline.ts';
-import { type Bookmark, bookmarksOn, collectCues } from '../../../player/recording/cues.ts';
+import { collectCues } from '../../../player/recording/cues.ts';
+import { type Bookmark, bookmarksOn } from '../../../player/timeline/bookmarks.ts';
+import { type Injection, TRUNK } from '../../../player/timeline/timeline.ts';
 import type { Cue } from '../../../sim/recording/recorder.ts';
 import { crashOf } from '../open.ts';
 

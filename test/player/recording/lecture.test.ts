@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { SessionAction } from '../../../player/action.ts';
-import { parseOperation } from '../../../player/operations/arguments.ts';
-import { HOPS, initialSpeed, REAL_TIME, type Speed } from '../../../player/playback/speed.ts';
-import type { Injection } from '../../../player/playback/timeline.ts';
-import type { SessionOptions } from '../../../player/session.ts';
-import type { SessionState } from '../../../player/state.ts';
+import { HOPS, initialSpeed, REAL_TIME, type Speed } from '../../../player/pacing/speed.ts';
+import type { SessionAction } from '../../../player/session/action.ts';
+import type { SessionOptions } from '../../../player/session/session.ts';
+import type { SessionState } from '../../../player/session/state.ts';
+import type { Injection } from '../../../player/timeline/timeline.ts';
+import { parseOperation } from '../../../player/view-model/operation-arguments.ts';
 import { listBranches } from '../../../sim/recording/lecture.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import { runs } from '../../support/long.ts';

@@ -1,7 +1,7 @@
 /** What a session records, and that a replay of it is the run that was shown. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { SessionAction } from '../../../player/action.ts';
+import type { SessionAction } from '../../../player/session/action.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';
 import { Replay } from '../../../sim/recording/replay.ts';
 import { runs } from '../../support/long.ts';

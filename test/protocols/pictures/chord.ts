@@ -1,4 +1,4 @@
-import { plainText } from '../../../player/picture/legend.ts';
+import { plainText } from '../../../player/wording/rich-text.ts';
 import type { World } from '../../../sim/index.ts';
 import { listLive, type Oracle } from './claims.ts';
 

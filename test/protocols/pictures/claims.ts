@@ -1,5 +1,5 @@
 /** What the oracles of the pictures share. An oracle reads the states of the processes, and nothing of the judge. */
-import { plainText } from '../../../player/picture/legend.ts';
+import { plainText } from '../../../player/wording/rich-text.ts';
 import type { Scene, World } from '../../../sim/index.ts';
 
 /** Fails unless the statement is true, and counts its kind as checked. */

@@ -1,4 +1,4 @@
-import { plainText } from '../../../player/picture/legend.ts';
+import { plainText } from '../../../player/wording/rich-text.ts';
 import { versionText } from '../../../protocols/gossip/metadata.ts';
 import { filesOf } from '../../../protocols/gossip/queries.ts';
 import { formatTime } from '../../../protocols/gossip/show/steps.ts';

@@ -1,7 +1,7 @@
 /** What a picture says about a fault and its repair is true, in runs with all kinds of faults. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { plainText } from '../../../player/picture/legend.ts';
+import { plainText } from '../../../player/wording/rich-text.ts';
 import { SECOND, Simulation } from '../../../sim/index.ts';
 import { loadText } from '../../support/load-text.ts';
 import { isFull } from '../../support/long.ts';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { Texts } from '../../../player/view/texts.ts';
+import { Texts } from '../../../player/wording/texts.ts';
 import { formatNumber, type ProtocolTypes } from '../../../sim/index.ts';
 import { type AnySystem, runPlan } from './runs.ts';
 import { allOperations, planFrom } from './scenarios.ts';

@@ -1,6 +1,6 @@
 /** A dashboard without a terminal, whose clock the test moves. */
 
-import type { Session } from '../../../player/session.ts';
+import type { Session } from '../../../player/session/session.ts';
 import type { Plan } from '../../../sim/index.ts';
 import { Controls, type ControlsOptions } from '../../../tui/controls.ts';
 import { TestClock } from './clock.ts';

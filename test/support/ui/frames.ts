@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { expect } from 'vitest';
 import type { Controls } from '../../../tui/controls.ts';
 import { renderFrame } from '../../../tui/frame.tsx';
-import { arrangePanels } from '../../../tui/screen/layout.ts';
+import { arrangePanels } from '../../../tui/layout/layout.ts';
 import { type Style, TONES, type Tone } from '../../../tui/screen/style.ts';
 import type { Surface } from '../../../tui/screen/surface.ts';
 import { getTheme } from '../../../tui/screen/theme.ts';

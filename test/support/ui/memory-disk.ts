@@ -1,7 +1,7 @@
 /** Recordings in memory, for sessions without a terminal: what is written is read again, as a file is. */
 
 import { createLesson, type Lesson } from '../../../player/lesson/lesson.ts';
-import type { RecordingFiles } from '../../../player/recording/recording-session.ts';
+import type { RecordingFiles } from '../../../player/session/recording-session.ts';
 import type { System } from '../../../sim/index.ts';
 import { readRecording } from '../../../sim/recording/read.ts';
 import type { Recording } from '../../../sim/recording/recording.ts';

@@ -1,11 +1,11 @@
 /** What panels and pictures are given, from a real run that has come so far. */
 
-import { Player } from '../../../player/playback/player.ts';
-import { REAL_TIME } from '../../../player/playback/speed.ts';
-import { buildViewModel } from '../../../player/view/build-view-model.ts';
-import { computeStatistics } from '../../../player/view/statistics.ts';
-import { Texts } from '../../../player/view/texts.ts';
-import type { ViewModel } from '../../../player/view/view-model.ts';
+import { REAL_TIME } from '../../../player/pacing/speed.ts';
+import { Player } from '../../../player/time-travel/player.ts';
+import { buildViewModel } from '../../../player/view-model/build-view-model.ts';
+import { computeStatistics } from '../../../player/view-model/statistics.ts';
+import type { ViewModel } from '../../../player/view-model/view-model.ts';
+import { Texts } from '../../../player/wording/texts.ts';
 import type { OperationRecord, Plan } from '../../../sim/index.ts';
 import type { Scenario } from '../../../sim/scenario/load.ts';
 import { initialScreen, type Ui } from '../../../tui/model/ui.ts';

@@ -1,7 +1,7 @@
 /** The figures of a lesson in the dashboard. */
 import { expect, test } from 'vitest';
 import { codeLines } from '../../../player/lesson/text-lines.ts';
-import { wrapLessonLine } from '../../../tui/components/lesson-line.ts';
+import { wrapLessonLine } from '../../../tui/layout/lesson-line.ts';
 import { isLong } from '../../support/long.ts';
 import { recordingNamed } from '../../support/sim/course.ts';
 import { openLesson } from '../../support/ui/toy.ts';

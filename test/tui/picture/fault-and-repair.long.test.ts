@@ -1,7 +1,7 @@
 /** A reader of a small detailed screen sees the fault and its repair. `test/protocols/pictures/` checks that the words are true. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { plainText } from '../../../player/picture/legend.ts';
+import { plainText } from '../../../player/wording/rich-text.ts';
 import { toAscii } from '../../../tui/screen/ascii.ts';
 import { loadText } from '../../support/load-text.ts';
 import { eachNth } from '../../support/long.ts';

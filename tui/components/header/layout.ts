@@ -3,7 +3,7 @@
  * width depends only on the screen, the scenario and the speed. Whatever comes and goes takes room from the title.
  */
 
-import { coversResults } from '../../screen/lecture-rows.ts';
+import { coversResults } from '../../layout/lecture-rows.ts';
 import { firstFitting, type Line, spansWidth } from '../../screen/spans.ts';
 import { PANEL_KEYS } from '../results.tsx';
 import type { HeaderProps } from './props.ts';

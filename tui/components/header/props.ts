@@ -1,7 +1,7 @@
 /** What the header is drawn from. */
 
-import type { Activity } from '../../../player/state.ts';
-import type { ViewModel } from '../../../player/view/view-model.ts';
+import type { Activity } from '../../../player/session/state.ts';
+import type { ViewModel } from '../../../player/view-model/view-model.ts';
 import type { Ui } from '../../model/ui.ts';
 
 /**

@@ -1,8 +1,8 @@
 /** The texts of the header's first row. */
 
-import { TRUNK } from '../../../player/playback/timeline.ts';
-import type { Activity } from '../../../player/state.ts';
-import type { ViewModel } from '../../../player/view/view-model.ts';
+import type { Activity } from '../../../player/session/state.ts';
+import { TRUNK } from '../../../player/timeline/timeline.ts';
+import type { ViewModel } from '../../../player/view-model/view-model.ts';
 import { formatTitle } from '../../../sim/base/format.ts';
 import { firstFitting, type Line, muted, plain, strong, styled } from '../../screen/spans.ts';
 import { ACCENT, BAD, bold, inverted, type Span, type Style, WARN } from '../../screen/style.ts';

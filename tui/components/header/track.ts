@@ -1,9 +1,9 @@
 /** The track of the timeline: how far the run is, with its faults, repairs, failures and bookmarks. */
 
-import { isIdleFault } from '../../../player/playback/event-markers.ts';
-import { isChurn } from '../../../player/steps/describe.ts';
-import type { EventRow } from '../../../player/view/highlights.ts';
-import type { ViewModel } from '../../../player/view/view-model.ts';
+import { isIdleFault } from '../../../player/timeline/event-markers.ts';
+import type { EventRow } from '../../../player/view-model/highlights.ts';
+import type { ViewModel } from '../../../player/view-model/view-model.ts';
+import { isChurn } from '../../../player/wording/fault-text.ts';
 import { accent, faint, type Line, styled, warn } from '../../screen/spans.ts';
 import { ACCENT, bold, FAINT, type Span } from '../../screen/style.ts';
 import { markerSymbol, RATING_SYMBOLS } from '../symbols.ts';

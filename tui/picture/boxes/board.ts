@@ -1,5 +1,5 @@
 /** The cells of a picture with boxes: which are taken, and where lines can reach each process. */
-import type { Point } from '../../../player/picture/geometry.ts';
+import type { Point } from '../../../player/coordinates/geometry.ts';
 import type { Address } from '../../../sim/index.ts';
 import { spansWidth } from '../../screen/spans.ts';
 import type { Span, Style } from '../../screen/style.ts';

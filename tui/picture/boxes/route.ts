@@ -1,5 +1,5 @@
 /** Finds a path at right angles between two processes, around all boxes and names. */
-import type { Point } from '../../../player/picture/geometry.ts';
+import type { Point } from '../../../player/coordinates/geometry.ts';
 import {
   type Anchor,
   type Area,

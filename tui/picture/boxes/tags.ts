@@ -1,5 +1,5 @@
 /** The tags of a box, such as the areas of a service, as a list that is never cut: what has no room is counted. */
-import type { ShownBox } from '../../../player/picture/scene-parts.ts';
+import type { ShownBox } from '../../../player/scene/scene-parts.ts';
 import { counted } from '../../../sim/index.ts';
 import { MUTED, type Span } from '../../screen/style.ts';
 import { TONE_STYLES } from '../glyphs.ts';

@@ -1,6 +1,6 @@
 /** Adds a bookmark to the session, or edits or deletes those of this moment. Nothing changes before "Done". */
 import { type FormEvent, useId, useState } from 'react';
-import type { EditableBookmark } from '../../../../player/recording/cues.ts';
+import type { EditableBookmark } from '../../../../player/timeline/bookmarks.ts';
 import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';
 import { Field } from '../lesson/author/field.tsx';

@@ -1,6 +1,6 @@
 /** The comparison of two branches: its progress, then its summary, and the details after a click. */
-import type { Comparison as ComparisonData, Difference } from '../../../../player/compare/compare.ts';
-import type { ComparedRow } from '../../../../player/compare/outcomes.ts';
+import type { Comparison as ComparisonData, Difference } from '../../../../player/branch-comparison/compare.ts';
+import type { ComparedRow } from '../../../../player/branch-comparison/outcomes.ts';
 import { formatClock } from '../format.ts';
 import { language, t, tRun } from '../language/t.ts';
 import { Dialog } from './dialog.tsx';

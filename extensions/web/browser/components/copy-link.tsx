@@ -1,7 +1,7 @@
 /** Buttons that share a run. A URL that others cannot open is copied only after a warning. */
 import { useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { site, siteUrl } from '../hosting.ts';
 import { saveHtmlFile } from '../html-file.ts';
 import { withLanguage } from '../language/choice.ts';

@@ -3,8 +3,8 @@
  * they were sent to where they arrived. Lost ones end in a cross.
  */
 
-import { findLossEnd } from '../../../../player/view/space-time.ts';
-import type { Flight } from '../../../../player/view/view-model.ts';
+import { findLossEnd } from '../../../../player/view-model/space-time.ts';
+import type { Flight } from '../../../../player/view-model/view-model.ts';
 import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';
 import type { DiagramRow, DiagramView } from '../worker/page-state.ts';

@@ -3,7 +3,7 @@
  * A URL would be too short for many, and would leave a submission in the browser's history.
  */
 import { useCallback, useState } from 'react';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { siteUrl, version } from '../hosting.ts';
 import { t } from '../language/t.ts';
 import { readRunFile } from '../open-file.ts';

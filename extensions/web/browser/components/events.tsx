@@ -1,7 +1,7 @@
 /** The table of faults; then faults, joins, the system's reactions, violations and bad results, the latest first. */
 
-import type { SessionAction } from '../../../../player/action.ts';
-import { isRoster } from '../../../../player/picture/roster.ts';
+import { isRoster } from '../../../../player/coordinates/roster.ts';
+import type { SessionAction } from '../../../../player/session/action.ts';
 import { formatClock } from '../format.ts';
 import { t, tRun } from '../language/t.ts';
 import type { Act } from '../remote.ts';

@@ -1,7 +1,7 @@
 /** The file menu, and opening a run from a chosen or dropped file. */
 
 import { useCallback, useEffect, useState } from 'react';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { copyPicture, download, savePng, saveSvg } from '../download.ts';
 import { fileName, htmlFileName } from '../format.ts';
 import { isEmbedded } from '../hosting.ts';

@@ -1,7 +1,7 @@
 /** The selected process: its state, its pending requests and timers, and the faults to inject. */
 
 import { Fragment, type SyntheticEvent, useState } from 'react';
-import { HEAL, isPartitioned } from '../../../../player/view/what-if-menu.ts';
+import { HEAL, isPartitioned } from '../../../../player/view-model/what-if-menu.ts';
 import { t, tRun } from '../language/t.ts';
 import { Card } from '../picture/aside.tsx';
 import type { PageProps } from '../remote.ts';

@@ -1,7 +1,7 @@
 /** The whole page of one run. */
 
 import { useCallback, useContext, useSyncExternalStore } from 'react';
-import { HOPS, nextSpeed, REAL_TIME } from '../../../../player/playback/speed.ts';
+import { HOPS, nextSpeed, REAL_TIME } from '../../../../player/pacing/speed.ts';
 import { isEmbedded, version } from '../hosting.ts';
 import { t } from '../language/t.ts';
 import { translateState } from '../language/translate-state.ts';

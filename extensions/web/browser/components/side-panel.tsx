@@ -1,7 +1,7 @@
 /** The panels beside the picture: the tabs, the list of operations, and the expectations. */
 
 import { useState } from 'react';
-import type { ExpectationStatus } from '../../../../player/view/expectations.ts';
+import type { ExpectationStatus } from '../../../../player/view-model/expectations.ts';
 import { ENGLISH, language, t, tRun, tVerdict } from '../language/t.ts';
 import type { PageProps } from '../remote.ts';
 import type { Outline } from '../worker/outline.ts';

@@ -10,8 +10,8 @@ import {
   useRef,
   useState,
 } from 'react';
-import { plainText } from '../../../../player/picture/legend.ts';
-import { listCaptions } from '../../../../player/picture/partitions.ts';
+import { listCaptions } from '../../../../player/coordinates/partitions.ts';
+import { plainText } from '../../../../player/wording/rich-text.ts';
 import type { SceneGrid, SceneGridRow } from '../../../../sim/index.ts';
 import { t, tRun } from '../language/t.ts';
 import { isOpenChoice } from '../lesson/question.tsx';

@@ -1,6 +1,6 @@
 /** The state of a process as the system describes it. Large parts open on request; similar records are a table. */
 import { useState } from 'react';
-import { listChildren, type RecordTable, summarize, tabulate } from '../../../../player/view/state-tree.ts';
+import { listChildren, type RecordTable, summarize, tabulate } from '../../../../player/wording/state-tree.ts';
 import { t } from '../language/t.ts';
 
 const MAX_SHOWN = 200;

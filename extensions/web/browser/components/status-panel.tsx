@@ -1,8 +1,8 @@
 /** The story or the current event in a sentence, the followed request, and the scenario's description. */
 import { useRef } from 'react';
-import { plainText } from '../../../../player/picture/legend.ts';
-import { TRUNK } from '../../../../player/playback/timeline.ts';
-import { HEAL, isPartitioned, isRecovery, type WhatIfChoice } from '../../../../player/view/what-if-menu.ts';
+import { TRUNK } from '../../../../player/timeline/timeline.ts';
+import { HEAL, isPartitioned, isRecovery, type WhatIfChoice } from '../../../../player/view-model/what-if-menu.ts';
+import { plainText } from '../../../../player/wording/rich-text.ts';
 import { capitalize } from '../../../../sim/base/format.ts';
 import { attachPunctuation } from '../format.ts';
 import { isEmbedded } from '../hosting.ts';

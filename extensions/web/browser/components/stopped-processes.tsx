@@ -1,5 +1,5 @@
 /** A process that has stopped may no longer be in the picture. This list selects it, so that the user can restart it. */
-import type { Peer } from '../../../../player/view/view-model.ts';
+import type { Peer } from '../../../../player/view-model/peers.ts';
 import { t } from '../language/t.ts';
 import type { Act } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';

@@ -1,7 +1,7 @@
 /** The whole run: what lies ahead is grey. A click or a drag goes to that time. */
 
 import { useEffect, useRef } from 'react';
-import { HOP_FACTORS, parseSpeed, speedText } from '../../../../player/playback/speed.ts';
+import { HOP_FACTORS, parseSpeed, speedText } from '../../../../player/pacing/speed.ts';
 import { maxOf } from '../../../../sim/base/collections.ts';
 import { formatClock } from '../format.ts';
 import { t, tRun } from '../language/t.ts';

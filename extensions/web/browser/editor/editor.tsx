@@ -3,7 +3,7 @@
 import type { EditorView } from '@codemirror/view';
 import { Fragment, type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { decodeText } from '../../../../sim/files/text.ts';
 import { Confirm } from '../components/confirm.tsx';
 import { useDrop } from '../components/drop.ts';

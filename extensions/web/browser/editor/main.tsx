@@ -1,7 +1,7 @@
 /** Starts the editor with the run in the URL, or with a starter scenario. */
 
 import { createRoot } from 'react-dom/client';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { followTheme } from '../components/theme.tsx';
 import { version } from '../hosting.ts';
 import { drawInLanguage } from '../language/choice.ts';

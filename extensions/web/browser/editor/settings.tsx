@@ -1,4 +1,4 @@
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { t } from '../language/t.ts';
 
 interface SettingsProps {

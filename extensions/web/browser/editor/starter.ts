@@ -1,5 +1,5 @@
 /** The run that the editor starts with. */
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 
 const text = `# Shows: a ring of eight peers, and how stabilization repairs it after a crash.
 system: chord

@@ -1,4 +1,4 @@
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { CopyLinkButton, share } from '../components/copy-link.tsx';
 import { HomeLink } from '../components/header.tsx';
 import { LanguageMenu } from '../language/menu.tsx';

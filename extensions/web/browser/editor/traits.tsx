@@ -1,6 +1,6 @@
 /** The traits of the scenario's system, as switches. To fix a bug, the user has to find the right one. */
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { t } from '../language/t.ts';
 import type { TraitSwitch } from '../worker/editor/service.ts';
 import type { Assistant } from './assistant.ts';

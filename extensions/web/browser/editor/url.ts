@@ -1,6 +1,6 @@
 /** Keeps the editor's run in the URL, so that a reload and the button Forward bring it back. */
 import { useEffect } from 'react';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { encodeRun } from '../link.ts';
 import { readStorage, writeStorage } from '../storage.ts';
 

@@ -1,6 +1,6 @@
 /** Validates the scenario after each pause in typing. */
 import { useEffect, useState } from 'react';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { encodeRun } from '../link.ts';
 import type { Diagnostic } from '../worker/editor/service.ts';
 import type { Assistant } from './assistant.ts';

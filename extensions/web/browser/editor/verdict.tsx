@@ -1,7 +1,7 @@
 /** The verdict below a run from the editor. The run is made to its end in a worker of its own. */
 import { useEffect, useState } from 'react';
 import { type CheckChange, isBad, isGood } from '../../../../player/lesson/verdict.ts';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { formatCheckStatus } from '../components/check-status.ts';
 import { t, tRun } from '../language/t.ts';
 import type { EditorVerdict, VerdictRequest } from '../worker/editor/verdict.ts';

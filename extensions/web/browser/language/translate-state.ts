@@ -3,9 +3,10 @@
  * picture. Names of processes and files stay.
  */
 
-import { plainText } from '../../../../player/picture/legend.ts';
-import type { ShownGrid, ShownScene } from '../../../../player/picture/scene.ts';
-import type { ShownRegion } from '../../../../player/picture/shown-split.ts';
+import type { ShownGrid } from '../../../../player/scene/scene-parts.ts';
+import type { ShownScene } from '../../../../player/scene/shown-scene.ts';
+import type { ShownRegion } from '../../../../player/scene/shown-split.ts';
+import { plainText } from '../../../../player/wording/rich-text.ts';
 import type { RichText, SceneTable } from '../../../../sim/index.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { ENGLISH, language, t, tRun } from './t.ts';

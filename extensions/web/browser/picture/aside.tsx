@@ -1,8 +1,8 @@
 /** The parts of a scene that are shown beside its picture. */
 
-import { hasCrowdedLanes } from '../../../../player/picture/lanes.ts';
-import { isRoster } from '../../../../player/picture/roster.ts';
-import { findTable, splitCard } from '../../../../player/picture/scene-tables.ts';
+import { hasCrowdedLanes } from '../../../../player/coordinates/lanes.ts';
+import { isRoster } from '../../../../player/coordinates/roster.ts';
+import { findTable, splitCard } from '../../../../player/scene/scene-tables.ts';
 import { formatDuration } from '../../../../sim/base/time.ts';
 import type { Scene, SceneCurve } from '../../../../sim/index.ts';
 import { t } from '../language/t.ts';

@@ -1,5 +1,5 @@
 /** The frame of a card, with its running timers. Its rows are texts of the layout. */
-import type { PlacedCard } from '../../../../player/picture/scene-layout.ts';
+import type { PlacedCard } from '../../../../player/coordinates/scene-layout.ts';
 import { tRun } from '../language/t.ts';
 import { TimerRing } from './shapes.tsx';
 import type { PictureView } from './viewport.ts';

@@ -5,7 +5,7 @@ import {
   listSentences,
   type Neighbour,
   type ShownPointer,
-} from '../../../../player/picture/close-up.ts';
+} from '../../../../player/scene/close-up.ts';
 import { t, tRun } from '../language/t.ts';
 import { translateRichText } from '../language/translate-state.ts';
 import { StyledText } from './shapes.tsx';

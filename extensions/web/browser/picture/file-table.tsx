@@ -6,7 +6,7 @@ import {
   divideFiles,
   listCopyRows,
   summarizeFiles,
-} from '../../../../player/picture/file-table.ts';
+} from '../../../../player/scene/file-table.ts';
 import type { RichText } from '../../../../sim/index.ts';
 import type { Size } from '../components/zoom.ts';
 import { t, tRun } from '../language/t.ts';

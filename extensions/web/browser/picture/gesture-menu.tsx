@@ -1,8 +1,8 @@
 /** The menu that a click on the picture opens: at an identifier of the ring, or at a process. */
 import { type CSSProperties, useEffect, useEffectEvent, useRef } from 'react';
-import type { SessionAction } from '../../../../player/action.ts';
-import type { Point } from '../../../../player/picture/geometry.ts';
-import { crash, HEAL, isolate, isPartitioned, leave, restart } from '../../../../player/view/what-if-menu.ts';
+import type { Point } from '../../../../player/coordinates/geometry.ts';
+import type { SessionAction } from '../../../../player/session/action.ts';
+import { crash, HEAL, isolate, isPartitioned, leave, restart } from '../../../../player/view-model/what-if-menu.ts';
 import { capitalize } from '../../../../sim/base/format.ts';
 import type { Action } from '../../../../sim/index.ts';
 import { t, tRun } from '../language/t.ts';

@@ -1,5 +1,5 @@
 /** An overlay on the picture: a preview of what a gesture will do. */
-import { type Curve, distance } from '../../../../player/picture/geometry.ts';
+import { type Curve, distance } from '../../../../player/coordinates/geometry.ts';
 import { t } from '../language/t.ts';
 import { beside, GestureMenu } from './gesture-menu.tsx';
 import { type GestureProps, isCrashDrag, useGestures } from './gestures.ts';

@@ -3,9 +3,9 @@
  * is a click, and in a zoomed picture every drag pans.
  */
 import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
-import { distance, type Point } from '../../../../player/picture/geometry.ts';
-import type { Peer } from '../../../../player/view/view-model.ts';
-import { crash, cutLink } from '../../../../player/view/what-if-menu.ts';
+import { distance, type Point } from '../../../../player/coordinates/geometry.ts';
+import type { Peer } from '../../../../player/view-model/peers.ts';
+import { crash, cutLink } from '../../../../player/view-model/what-if-menu.ts';
 import type { Act } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { type Target, targetAt } from './targets.ts';

@@ -1,5 +1,5 @@
 /** The cells and commit marks of a scene's grid, in SVG. Its headings are texts of the layout. */
-import type { PlacedGridCell } from '../../../../player/picture/scene-layout.ts';
+import type { PlacedGridCell } from '../../../../player/coordinates/scene-layout.ts';
 import { groupClass } from './shapes.tsx';
 import type { PictureView } from './viewport.ts';
 

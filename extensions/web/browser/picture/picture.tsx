@@ -1,10 +1,10 @@
 /** Renders a scene's layout as SVG. */
 
-import type { CloseUp } from '../../../../player/picture/close-up.ts';
-import { heading, type Point } from '../../../../player/picture/geometry.ts';
-import { isRoster } from '../../../../player/picture/roster.ts';
-import type { PlacedNode, PlacedRing } from '../../../../player/picture/scene-layout.ts';
-import { INVOLVED } from '../../../../player/picture/weight.ts';
+import { heading, type Point } from '../../../../player/coordinates/geometry.ts';
+import { isRoster } from '../../../../player/coordinates/roster.ts';
+import type { PlacedNode, PlacedRing } from '../../../../player/coordinates/scene-layout.ts';
+import type { CloseUp } from '../../../../player/scene/close-up.ts';
+import { INVOLVED } from '../../../../player/scene/weight.ts';
 import { tRun } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { CardFrame } from './card-frame.tsx';

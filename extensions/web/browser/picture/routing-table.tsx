@@ -1,7 +1,7 @@
 /** A routing table or an index beside its node in the SVG; and the full routing table of the selected process. */
 import type { ReactNode } from 'react';
-import { boxAround, shortenHeading } from '../../../../player/picture/ring-tables.ts';
-import type { PlacedTable } from '../../../../player/picture/scene-layout.ts';
+import { boxAround, shortenHeading } from '../../../../player/coordinates/ring-tables.ts';
+import type { PlacedTable } from '../../../../player/coordinates/scene-layout.ts';
 import type { SceneTable, SceneTableRow } from '../../../../sim/index.ts';
 import { StyledText } from './shapes.tsx';
 import type { PictureView } from './viewport.ts';

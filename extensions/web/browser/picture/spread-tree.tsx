@@ -1,5 +1,5 @@
 /** The tree along which an update has spread, from the top down. Each leaf has a column. */
-import type { Point } from '../../../../player/picture/geometry.ts';
+import type { Point } from '../../../../player/coordinates/geometry.ts';
 import { maxOf } from '../../../../sim/base/collections.ts';
 import type { SceneTree } from '../../../../sim/index.ts';
 import { t } from '../language/t.ts';

@@ -1,6 +1,6 @@
 /** The steps of the followed request or change. The list is scrolled to the latest. */
 
-import { describeGroup, FATES, formatRepeats, groupSteps, listActors } from '../../../../player/picture/step-rows.ts';
+import { describeGroup, FATES, formatRepeats, groupSteps, listActors } from '../../../../player/scene/step-rows.ts';
 import { t, tRun } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { StyledText } from './shapes.tsx';

@@ -1,7 +1,7 @@
 /** Hit testing: the identifier or the link at a point of the picture. */
 
-import { along, type Curve, distance, heading, type Point } from '../../../../player/picture/geometry.ts';
-import type { Peer } from '../../../../player/view/view-model.ts';
+import { along, type Curve, distance, heading, type Point } from '../../../../player/coordinates/geometry.ts';
+import type { Peer } from '../../../../player/view-model/peers.ts';
 import type { PageState } from '../worker/page-state.ts';
 import type { PictureView } from './viewport.ts';
 

@@ -1,14 +1,14 @@
 /** Maps layout coordinates to pixels. Zoom moves nodes apart; shapes and labels keep their size. */
-import { arrangeScene } from '../../../../player/picture/arrange.ts';
-import { addCallouts, keepPointers } from '../../../../player/picture/callouts.ts';
-import { crossesBox } from '../../../../player/picture/collisions.ts';
-import type { Point } from '../../../../player/picture/geometry.ts';
-import { simplifyIfLow } from '../../../../player/picture/grid.ts';
-import type { PictureWords } from '../../../../player/picture/index-tables.ts';
-import type { ShownScene } from '../../../../player/picture/scene.ts';
-import type { PlacedText, SceneLayout } from '../../../../player/picture/scene-layout.ts';
-import { nameActors } from '../../../../player/picture/step-labels.ts';
-import { CHOSEN } from '../../../../player/picture/weight.ts';
+import { arrangeScene } from '../../../../player/coordinates/arrange.ts';
+import { crossesBox } from '../../../../player/coordinates/collisions.ts';
+import type { Point } from '../../../../player/coordinates/geometry.ts';
+import { simplifyIfLow } from '../../../../player/coordinates/grid.ts';
+import type { PictureWords } from '../../../../player/coordinates/index-tables.ts';
+import type { PlacedText, SceneLayout } from '../../../../player/coordinates/scene-layout.ts';
+import { nameActors } from '../../../../player/coordinates/step-labels.ts';
+import { addCallouts, keepPointers } from '../../../../player/scene/callouts.ts';
+import type { ShownScene } from '../../../../player/scene/shown-scene.ts';
+import { CHOSEN } from '../../../../player/scene/weight.ts';
 import type { Arrow, RichText } from '../../../../sim/index.ts';
 import { t, tRun } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';

@@ -4,8 +4,8 @@
  * UI never blocks.
  */
 
-import { type Injection, mergeInjections, type TimedInjection } from '../../../../player/playback/timeline.ts';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
+import { type Injection, mergeInjections, type TimedInjection } from '../../../../player/timeline/timeline.ts';
 import { type Challenge, moveControl, type Play, resetControls } from '../../../../sim/scenario/play.ts';
 import type { PreviewResult } from '../../preview.ts';
 import type { RemoteSession } from '../remote.ts';

@@ -2,7 +2,7 @@
  * Keeps the controls' values and the chosen challenge in the URL, for reloads and copied links:
  * `?set=config.replicas=3&challenge=Survive+churn`.
  */
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 
 /** The run that the URL refers to. The user may open another one later. */
 let pageRun: RunData | null = null;

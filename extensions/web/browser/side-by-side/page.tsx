@@ -1,7 +1,7 @@
 /** The page of several runs on one clock. A click on a row opens that run in the ordinary page. */
 import { useEffect, useState } from 'react';
-import { speedText } from '../../../../player/playback/speed.ts';
-import type { ExperimentData, RunData } from '../../../../player/run-data.ts';
+import { speedText } from '../../../../player/pacing/speed.ts';
+import type { ExperimentData, RunData } from '../../../../player/recording/run-data.ts';
 import type { SideBySideAction } from '../../../../player/side-by-side/session.ts';
 import type { HostRow } from '../../../../player/side-by-side/what-if.ts';
 import { parseClock } from '../../../../sim/base/parse-clock.ts';

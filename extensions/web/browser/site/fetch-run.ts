@@ -1,6 +1,6 @@
 /** Reads the run that another page of the site has embedded. */
 
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { siteUrl } from '../hosting.ts';
 
 /** @throws Error if the page cannot be loaded, or has no run. */

@@ -1,5 +1,5 @@
 /** What a textbook exercise consists of, and how its fields are read. */
-import { plainText } from '../../../../player/picture/legend.ts';
+import { plainText } from '../../../../player/wording/rich-text.ts';
 import type { ResponseTable } from '../../../../sim/contract/describe.ts';
 import { t } from '../language/t.ts';
 import type { PageState } from '../worker/page-state.ts';

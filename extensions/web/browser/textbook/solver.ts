@@ -1,6 +1,6 @@
 /** Turns the fields of an exercise into a run, and has a worker solve it. */
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { siteUrl, version } from '../hosting.ts';
 import type { Solution } from '../worker/solve.ts';
 import { WorkerClient } from '../worker-client.ts';

@@ -1,6 +1,6 @@
 /** The requests of the panel in which a teacher writes a lesson about the open run. */
 import packageJson from '../../../../package.json' with { type: 'json' };
-import { readMoment } from '../../../../player/steps/step.ts';
+import { readMoment } from '../../../../player/time-travel/player.ts';
 import type { Plan } from '../../../../sim/index.ts';
 import type { RecordingOrigin } from '../../../../sim/recording/recording.ts';
 import {

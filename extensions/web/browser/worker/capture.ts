@@ -1,10 +1,10 @@
 /** The run on the screen at this moment. Links, HTML files and submissions all store this value. */
 import { readOtherParts } from '../../../../player/lesson/lesson.ts';
-import { TRUNK } from '../../../../player/playback/timeline.ts';
-import { bookmarksOn } from '../../../../player/recording/cues.ts';
-import type { RunData } from '../../../../player/run-data.ts';
-import type { Session } from '../../../../player/session.ts';
-import { readMoment } from '../../../../player/steps/step.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
+import type { Session } from '../../../../player/session/session.ts';
+import { readMoment } from '../../../../player/time-travel/player.ts';
+import { bookmarksOn } from '../../../../player/timeline/bookmarks.ts';
+import { TRUNK } from '../../../../player/timeline/timeline.ts';
 import { NO_PROGRESS } from '../../../../sim/recording/lesson/progress.ts';
 import { withSubmission } from '../../../../sim/recording/lesson/submission.ts';
 import type { SubmissionDetails } from '../../../../sim/recording/recording.ts';

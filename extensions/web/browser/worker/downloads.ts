@@ -1,5 +1,5 @@
 /** The files that the user can download from the open run. */
-import { describeOmitted } from '../../../../player/recording/actions.ts';
+import { describeOmitted } from '../../../../player/session/actions/files.ts';
 import { recordingText } from '../../../../sim/recording/write.ts';
 import { csvText } from '../../../../sim/report/csv.ts';
 import { requestRows, SAMPLE_WARNING } from '../../../../sim/report/tables.ts';

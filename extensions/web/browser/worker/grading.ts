@@ -1,7 +1,7 @@
 /** Grades the recordings of a class, one request for each, so that the UI can stop a file that hangs. */
 
 import { readEmbeddedParts } from '../../../../player/lesson/embedded-parts.ts';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { decodeText, decodeTextLossy } from '../../../../sim/files/text.ts';
 import { extractEmbeddedRun } from '../../../../sim/recording/html-file.ts';
 import { readRecording } from '../../../../sim/recording/read.ts';

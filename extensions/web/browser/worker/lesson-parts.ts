@@ -1,7 +1,7 @@
 /** Adds the other parts to a lesson that has several. */
 
 import { createLesson, type Lesson, type LessonPart } from '../../../../player/lesson/lesson.ts';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
 import { loadStoredScenario } from '../../../../sim/migrations/stored-scenario.ts';
 import { parseProgress } from '../../../../sim/recording/lesson/progress.ts';
 import { readRecording } from '../../../../sim/recording/read.ts';

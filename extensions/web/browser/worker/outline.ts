@@ -1,9 +1,10 @@
 /** Runs a scenario to its end, so that the timeline can show what lies ahead. */
-import { Player } from '../../../../player/playback/player.ts';
-import type { RunData } from '../../../../player/run-data.ts';
-import { listRepairSpans, type RepairSpan, readFaults } from '../../../../player/view/faults.ts';
-import { collectGauges, type Gauge } from '../../../../player/view/gauges.ts';
-import { Texts } from '../../../../player/view/texts.ts';
+
+import type { RunData } from '../../../../player/recording/run-data.ts';
+import { Player } from '../../../../player/time-travel/player.ts';
+import { listRepairSpans, type RepairSpan, readFaults } from '../../../../player/view-model/faults.ts';
+import { collectGauges, type Gauge } from '../../../../player/view-model/gauges.ts';
+import { Texts } from '../../../../player/wording/texts.ts';
 import { injectionsOf } from '../../../../sim/recording/recording.ts';
 import { loadRun } from './load.ts';
 import { type FailureView, listFailures, type MarkerView, toMarkerView } from './page-state.ts';

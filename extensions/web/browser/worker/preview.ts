@@ -1,7 +1,7 @@
 /** Runs a scenario of play mode to its end, for the metrics beside the controls. */
 
-import type { Injection } from '../../../../player/playback/timeline.ts';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
+import type { Injection } from '../../../../player/timeline/timeline.ts';
 import { type PreviewResult, runPreview } from '../../preview.ts';
 import { loadRun } from './load.ts';
 import type { WorkerState } from './state.ts';

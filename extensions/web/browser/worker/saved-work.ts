@@ -1,6 +1,7 @@
 /** Knows which of the user's changes to the open run are in a file. The session knows that of bookmarks. */
-import type { Injection, Timeline } from '../../../../player/playback/timeline.ts';
-import type { Session } from '../../../../player/session.ts';
+
+import type { Session } from '../../../../player/session/session.ts';
+import type { Injection, Timeline } from '../../../../player/timeline/timeline.ts';
 
 export class SavedWork {
   private readonly session: Session;

@@ -1,8 +1,9 @@
 /** Several runs on the screen: opens their session, applies the user's actions, and sends each frame. */
-import type { TimedInjection } from '../../../../player/playback/timeline.ts';
-import type { ExperimentData, RunData } from '../../../../player/run-data.ts';
+
+import type { ExperimentData, RunData } from '../../../../player/recording/run-data.ts';
 import { SideBySide, type SideBySideAction, type SideBySideState } from '../../../../player/side-by-side/session.ts';
 import type { HostRow } from '../../../../player/side-by-side/what-if.ts';
+import type { TimedInjection } from '../../../../player/timeline/timeline.ts';
 import { loadRun } from './load.ts';
 import type { WorkerState } from './state.ts';
 

@@ -1,8 +1,8 @@
 /** Runs a textbook exercise to its end, and keeps a frame for each step of its solution. */
 
 import { readPath } from '../../../../player/lesson/instance.ts';
-import type { ShownScene } from '../../../../player/picture/scene.ts';
-import type { RunData } from '../../../../player/run-data.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
+import type { ShownScene } from '../../../../player/scene/shown-scene.ts';
 import { valuesReport } from '../../../../sim/report/metrics/statistics.ts';
 import { describeResponse } from '../../../../sim/steps/text.ts';
 import { loadRun } from './load.ts';

@@ -1,7 +1,7 @@
 /** All that a worker keeps between two requests. */
 
 import type { Clock } from '../../../../player/clock.ts';
-import type { Session } from '../../../../player/session.ts';
+import type { Session } from '../../../../player/session/session.ts';
 import type { SideBySide } from '../../../../player/side-by-side/session.ts';
 import type { System } from '../../../../sim/index.ts';
 import type { GradeFile } from '../../../grading/homework/grade-file.ts';

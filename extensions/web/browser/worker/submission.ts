@@ -1,5 +1,5 @@
 /** Describes a student's submission that was opened. */
-import type { ReplayedFile } from '../../../../player/recording/recording-session.ts';
+import type { ReplayedFile } from '../../../../player/session/recording-session.ts';
 import { NO_PROGRESS } from '../../../../sim/recording/lesson/progress.ts';
 import { studentEntries, submittedBranch } from '../../../../sim/recording/lesson/submission.ts';
 import { recordingText } from '../../../../sim/recording/write.ts';

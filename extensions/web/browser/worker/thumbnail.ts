@@ -1,7 +1,7 @@
 /** One telling moment of a run, for its card on the site. */
 
-import type { RunData } from '../../../../player/run-data.ts';
-import type { Session } from '../../../../player/session.ts';
+import type { RunData } from '../../../../player/recording/run-data.ts';
+import type { Session } from '../../../../player/session/session.ts';
 import type { Bookmark } from '../../../../sim/recording/recording.ts';
 import { loadRun } from './load.ts';
 import { type PageState, toPageState } from './page-state.ts';

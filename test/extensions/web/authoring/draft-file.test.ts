@@ -12,7 +12,7 @@ import {
 } from '../../../../extensions/web/authoring/draft.ts';
 import { parseDraft, serializeDraft, validateStop } from '../../../../extensions/web/authoring/draft-file.ts';
 import packageJson from '../../../../package.json' with { type: 'json' };
-import type { Injection } from '../../../../player/playback/timeline.ts';
+import type { Injection } from '../../../../player/timeline/timeline.ts';
 import { systems } from '../../../../protocols/registry.ts';
 import { readRecording } from '../../../../sim/recording/read.ts';
 import type { Recording } from '../../../../sim/recording/recording.ts';

@@ -14,7 +14,7 @@ import {
   withStop,
 } from '../../../../extensions/web/authoring/draft.ts';
 import { parseDraft, serializeDraft, validateStop } from '../../../../extensions/web/authoring/draft-file.ts';
-import type { Injection } from '../../../../player/playback/timeline.ts';
+import type { Injection } from '../../../../player/timeline/timeline.ts';
 import { readRecording } from '../../../../sim/recording/read.ts';
 import { crashOf, GREETINGS } from '../../../player/open.ts';
 import { loadText } from '../../../support/load-text.ts';

@@ -1,7 +1,7 @@
 // The view and the scene of given rings, in full. `-u` writes the new text.
 
 import { describe, expect, test } from 'vitest';
-import { plainText } from '../../../../player/picture/legend.ts';
+import { plainText } from '../../../../player/wording/rich-text.ts';
 import { chord } from '../../../../protocols/chord/index.ts';
 import { viewRing } from '../../../../protocols/chord/show/view.ts';
 import type { ChordTypes, Operation } from '../../../../protocols/chord/types.ts';

@@ -1,7 +1,7 @@
 // The picture of quorums: the first W peers write, and the last R peers read.
 
 import { expect, test } from 'vitest';
-import { plainText } from '../../../../player/picture/legend.ts';
+import { plainText } from '../../../../player/wording/rich-text.ts';
 import { at, openScenario } from '../../../support/ui/open-scenario.ts';
 
 const range = (from: number, to: number) => Array.from({ length: Math.max(0, to - from) }, (_, i) => from + i);

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { SPEEDS } from '../../../../player/playback/speed.ts';
+import { SPEEDS } from '../../../../player/pacing/speed.ts';
 import { findTimeAt, Header } from '../../../../tui/components/header/header.tsx';
 import type { HeaderProps } from '../../../../tui/components/header/props.ts';
 import { openScenario, SMALL } from '../../../support/ui/open-scenario.ts';

@@ -1,7 +1,7 @@
 /** The labels of a large ring, checked against the processes and the judge's list of members. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { plainText } from '../../../../player/picture/legend.ts';
+import { plainText } from '../../../../player/wording/rich-text.ts';
 import { nodeGlyph } from '../../../../tui/picture/glyphs.ts';
 import { arrangePicture } from '../../../../tui/picture/picture.ts';
 import { isFull } from '../../../support/long.ts';

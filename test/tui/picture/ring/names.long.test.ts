@@ -1,8 +1,8 @@
 /** A ring of up to 16 members names them all: with any identifiers and files, in both UIs, and in a lesson. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { arrangeScene } from '../../../../player/picture/arrange.ts';
-import { addCallouts } from '../../../../player/picture/callouts.ts';
+import { arrangeScene } from '../../../../player/coordinates/arrange.ts';
+import { addCallouts } from '../../../../player/scene/callouts.ts';
 import { arrangePicture } from '../../../../tui/picture/picture.ts';
 import { loadText } from '../../../support/load-text.ts';
 import { isFull } from '../../../support/long.ts';

@@ -1,6 +1,7 @@
 /** `RemoteSession.open` as a promise. */
-import type { SessionAction } from '../../../../../player/action.ts';
-import type { RunData } from '../../../../../player/run-data.ts';
+
+import type { RunData } from '../../../../../player/recording/run-data.ts';
+import type { SessionAction } from '../../../../../player/session/action.ts';
 import type { RemoteSession } from '../../remote.ts';
 
 /** Resolves when the run is on the screen. @throws Error if it cannot be opened. */

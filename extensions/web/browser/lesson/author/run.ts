@@ -1,4 +1,4 @@
-import type { RunData } from '../../../../../player/run-data.ts';
+import type { RunData } from '../../../../../player/recording/run-data.ts';
 import type { RecordingOrigin } from '../../../../../sim/recording/recording.ts';
 
 /** The run of a draft from its start. @param recording null for the scenario without changes. */

@@ -1,6 +1,6 @@
 /** Saves a finished lesson as an HTML file, a link or a recording. */
 import { useState } from 'react';
-import type { RunData } from '../../../../../player/run-data.ts';
+import type { RunData } from '../../../../../player/recording/run-data.ts';
 import { CopyLinkButton, share } from '../../components/copy-link.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { download } from '../../download.ts';

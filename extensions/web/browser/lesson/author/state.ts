@@ -1,6 +1,6 @@
 /** The state of the author's panel. */
 
-import type { RunData } from '../../../../../player/run-data.ts';
+import type { RunData } from '../../../../../player/recording/run-data.ts';
 import type { Draft, DraftStop } from '../../../authoring/draft.ts';
 import type { DraftError } from '../../../authoring/draft-file.ts';
 

@@ -1,6 +1,6 @@
 /** Local storage has one draft for each run. Session storage has the open panel, for a reload. */
 
-import type { RunData } from '../../../../../player/run-data.ts';
+import type { RunData } from '../../../../../player/recording/run-data.ts';
 import { sha256Hex } from '../../../../../sim/base/hash.ts';
 import type { Draft } from '../../../authoring/draft.ts';
 import { readStorage, writeStorage } from '../../storage.ts';

@@ -1,6 +1,6 @@
 /** The actions of a lesson's author. Each change of the draft is stored at once. */
 
-import type { RunData } from '../../../../../player/run-data.ts';
+import type { RunData } from '../../../../../player/recording/run-data.ts';
 import {
   type CurrentLocation,
   type Draft,

@@ -13,9 +13,9 @@ import {
   stringify,
   type YAMLMap,
 } from 'yaml';
-import { TRUNK } from '../../../../../player/playback/timeline.ts';
 import { branchScenario, type Edits } from '../../../../../player/recording/branch-scenario.ts';
-import type { RunData } from '../../../../../player/run-data.ts';
+import type { RunData } from '../../../../../player/recording/run-data.ts';
+import { TRUNK } from '../../../../../player/timeline/timeline.ts';
 import { isRawMap, type RawMap } from '../../../../../sim/scenario/syntax/raw.ts';
 
 /** Replaces a range of a text. */

@@ -1,7 +1,7 @@
 /** The requests of the scenario editor. The worker has the loader and the schema. */
 
 import { parseDocument } from 'yaml';
-import type { RunData } from '../../../../../player/run-data.ts';
+import type { RunData } from '../../../../../player/recording/run-data.ts';
 import { shortProblemText } from '../../../../../sim/scenario/errors/problem.ts';
 import { scenarioJsonSchema } from '../../../../../sim/scenario/language/json-schema.ts';
 import { loadScenario } from '../../../../../sim/scenario/load.ts';

@@ -12,7 +12,7 @@ import {
   isGood,
   listChecks,
 } from '../../../../../player/lesson/verdict.ts';
-import type { RunData } from '../../../../../player/run-data.ts';
+import type { RunData } from '../../../../../player/recording/run-data.ts';
 import { Simulation } from '../../../../../sim/index.ts';
 import { parseRawScenario } from '../../../../../sim/scenario/load.ts';
 import { isRawMap } from '../../../../../sim/scenario/syntax/raw.ts';

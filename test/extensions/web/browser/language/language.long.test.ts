@@ -7,7 +7,7 @@ import { translateRichText, translateScene } from '../../../../../extensions/web
 import { renderHtmlFile } from '../../../../../extensions/web/page/html.ts';
 import { EMPTY_TRANSLATIONS, readTranslationFiles } from '../../../../../extensions/web/page/languages.ts';
 import type { TranslationFile } from '../../../../../extensions/web/translations/translation-file.ts';
-import type { RunData } from '../../../../../player/run-data.ts';
+import type { RunData } from '../../../../../player/recording/run-data.ts';
 import { leftInPictures } from '../../../../../scripts/languages/pictures.ts';
 import {
   addMissingKeys,

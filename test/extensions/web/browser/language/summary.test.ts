@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { Translator } from '../../../../../extensions/web/browser/language/translator.ts';
-import { differenceAfterCrash } from '../../../../player/compare/compared.ts';
-import { CASES, listTexts } from '../../../../player/compare/summary-cases.ts';
+import { differenceAfterCrash } from '../../../../player/branch-comparison/compared.ts';
+import { CASES, listTexts } from '../../../../player/branch-comparison/summary-cases.ts';
 import { open } from '../../../../player/open.ts';
 
 describe.each(CASES)('the summary of %s', (_, text, seconds, victim) => {

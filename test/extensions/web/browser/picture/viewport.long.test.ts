@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { layOutView } from '../../../../../extensions/web/browser/picture/viewport.ts';
-import { distanceToBox } from '../../../../../player/picture/collisions.ts';
+import { distanceToBox } from '../../../../../player/coordinates/collisions.ts';
 import { playRun } from '../../../../../scripts/languages/pictures.ts';
 
 test("on a phone, no replica's label in lesson 6 is nearer to a service than to the replica", () => {

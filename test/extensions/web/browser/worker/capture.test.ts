@@ -6,8 +6,8 @@ import { captureFile, captureRun } from '../../../../../extensions/web/browser/w
 import { type OpenedRun, openSession } from '../../../../../extensions/web/browser/worker/session.ts';
 import { createWorkerState, requireSession } from '../../../../../extensions/web/browser/worker/state.ts';
 import { jsonScriptTag, runData } from '../../../../../extensions/web/page/html.ts';
-import type { SessionAction } from '../../../../../player/action.ts';
-import type { RunData } from '../../../../../player/run-data.ts';
+import type { RunData } from '../../../../../player/recording/run-data.ts';
+import type { SessionAction } from '../../../../../player/session/action.ts';
 import { bookmark, crashOf, GREETINGS } from '../../../../player/open.ts';
 import { runs } from '../../../../support/long.ts';
 import { systems } from '../../../../support/systems/greeters.ts';

@@ -5,8 +5,8 @@ import { exportRecording } from '../../../../../extensions/web/browser/worker/do
 import { openSession } from '../../../../../extensions/web/browser/worker/session.ts';
 import { createWorkerState, requireSession } from '../../../../../extensions/web/browser/worker/state.ts';
 import { runData } from '../../../../../extensions/web/page/html.ts';
-import type { SessionAction } from '../../../../../player/action.ts';
-import type { RunData } from '../../../../../player/run-data.ts';
+import type { RunData } from '../../../../../player/recording/run-data.ts';
+import type { SessionAction } from '../../../../../player/session/action.ts';
 import { bookmark, crashOf, GREETINGS } from '../../../../player/open.ts';
 import { systems } from '../../../../support/systems/greeters.ts';
 import { TestClock } from '../../../../support/ui/clock.ts';
