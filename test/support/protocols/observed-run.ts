@@ -28,7 +28,7 @@ export function observeRun<P extends ProtocolTypes, J>(
   scenario: Scenario,
   seen: Set<string>,
 ): ObservedRun<P> {
-  const simulation = new Simulation(planFromObject(system, scenario), { gauges: false });
+  const simulation = new Simulation(planFromObject(system, scenario), { gauges: false, samples: false });
   const initialSize = simulation.world.size;
   simulation.run();
   for (const name of listCovered(simulation, initialSize)) seen.add(name);

@@ -146,3 +146,16 @@ describe('a check that gives up', () => {
     expect(undecided).toBeUndefined();
   });
 });
+
+test.each([
+  ['all are up: always', false, false],
+  ['all are up: always', true, true],
+  ['beats heard: { max: { at least: 1 } }', false, true],
+])('a run that expects "%s", with gauges: %s, takes samples: %s', (expectation, gauges, isSampled) => {
+  let samples = -1;
+  const inspect = ({ series }: Simulation) => {
+    samples = series.timesUs.length;
+  };
+  trialOf(`expect: [ ${expectation} ]`, { gauges, inspect });
+  expect(samples > 0).toBe(isSampled);
+});
