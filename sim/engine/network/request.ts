@@ -24,18 +24,35 @@ export class PendingRequest extends Connection {
     this.tag = tag;
   }
 
-  onMessage<P extends ProtocolTypes>({ machines, connections }: Engine<P>, stage: Direction, message: Kinded): void {
+  /** Its client has crashed, so nobody gets its reply or its failure. */
+  get isOrphan(): boolean {
+    return this.isToServerHandedOver;
+  }
+
+  /** Over UDP, a request has no backlog, but its transfer ends with the connection. */
+  override carries(stage: Direction, messages: readonly Kinded[]): boolean {
+    return (
+      super.carries(stage, messages) || (stage === REQUEST && this.hasTransfers && messages.includes(this.message))
+    );
+  }
+
+  onMessage<P extends ProtocolTypes>(
+    { machines, connections, transport }: Engine<P>,
+    stage: Direction,
+    message: Kinded,
+  ): void {
     const { id, from, to, tag } = this;
     if (stage === REQUEST) {
       machines.arrive(to, { kind: 'request', from, id, message });
       return;
     }
     connections.close(this);
-    machines.arrive(from, { kind: 'reply', from: to, message, tag });
+    if (this.isOrphan) transport.drop('late', to, from, message);
+    else machines.arrive(from, { kind: 'reply', from: to, message, tag });
   }
 
   onFailure<P extends ProtocolTypes>({ machines }: Engine<P>, reason: FailureReason): void {
-    machines.arrive(this.from, { kind: 'failure', to: this.to, reason, tag: this.tag });
+    if (!this.isOrphan) machines.arrive(this.from, { kind: 'failure', to: this.to, reason, tag: this.tag });
   }
 
   /** Moves an idle timeout. Its event keeps its sequence number, so no other event changes. */

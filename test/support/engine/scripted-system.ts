@@ -89,6 +89,8 @@ function lineOf(input: Input<ScriptedTypes>): string {
       return `${input.message.kind} ${input.message.n} for ${input.tag} from ${input.from}`;
     case 'failure':
       return `${input.reason} of ${input.tag} to ${input.to}`;
+    case 'disconnect':
+      return `${input.reason} by ${input.peer}`;
     case 'timer':
       return `${input.timer.kind} ${input.timer.n}`;
     case 'operation':

@@ -1,9 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { raft } from '../../../../docs/examples/famous/raft/raft.ts';
 import { simulate } from '../../../../lib/test.ts';
+import { defineMachine, defineSystem } from '../../../../sim/index.ts';
 import { effect } from '../../../support/engine/effects.ts';
-import { at, does, runToEnd, testTranscripts } from '../../../support/engine/scripted-runs.ts';
-import { ask, echo, tell } from '../../../support/engine/scripted-system.ts';
+import { runWithInvariants } from '../../../support/engine/invariants.ts';
+import {
+  at,
+  does,
+  MS,
+  planFor,
+  type RunSpec,
+  runToEnd,
+  S,
+  testTranscripts,
+  UDP,
+} from '../../../support/engine/scripted-runs.ts';
+import { ask, echo, inputsOf, tell } from '../../../support/engine/scripted-system.ts';
 
 const save = effect<never>('save', { value: { boots: 7 } as never });
 const step = does(2, 0, tell(1, 1), save, tell(1, 2), tell(1, 3));
@@ -70,6 +82,87 @@ test.each([
   expect(world.alive(0)).toBe(!hasMoment);
   if (hasMoment) expect(world.process(0).durable?.boots).not.toBe(7);
 });
+
+describe.each<[string, RunSpec['network'], number]>([
+  ['a fast link', {}, 100],
+  ['varying delays', { latency: { kind: 'uniform', lowUs: MS, highUs: 200 * MS } }, 100],
+  ['a slow link', { bandwidth: 80_000 }, 1000],
+  ['a slow link, as a transfer', { bandwidth: 80_000 }, 5000],
+])('over %s', (_, link, bytes) => {
+  const request = (to: number) => ask(to, echo(bytes), 3 * S);
+  const ordered = (to: number) => ({ ...tell(to, bytes), name: 'ordered' });
+  const hasGot = (run: ReturnType<typeof runToEnd>, address: number) =>
+    inputsOf(run, address).some((line) => line.includes(` ${bytes} `));
+  const runs = (network: RunSpec['network'], actions: RunSpec['actions']) =>
+    [1, 2, 3, 4].map((seed) =>
+      runWithInvariants(planFor({ nodes: 3, seed, network: { ...link, ...network }, actions })),
+    );
+
+  describe.each([
+    ['a datagram', (to: number) => tell(to, bytes), {}],
+    ['an ordered message', ordered, {}],
+    ['a request over TCP', request, {}],
+    ['a request over UDP', request, { requests: UDP }],
+  ])('%s before the moment arrives, and none after it', (_, send, network) => {
+    test.each<[string, RunSpec['actions']]>([
+      ['sent', [crash('sent')]],
+      ['sent, with a second crash after the restart', [crash('sent'), at(10, 'crash', 'p0')]],
+      ['saving', [crash('saving')]],
+      ['saved, on a slow disk', [at(1, 'disk', { nodes: 'p0', latency: '1ms' }), crash('saved')]],
+    ])('%s', (_, faults = []) => {
+      for (const run of runs(network, [...faults, does(2, 0, send(1), save, send(2))])) {
+        expect([hasGot(run, 1), hasGot(run, 2)]).toEqual([true, false]);
+        expect(inputsOf(run, 0), 'the next incarnation hears nothing of it').toEqual([]);
+      }
+    });
+  });
+
+  test('an ordered connection is reset after the message', () => {
+    for (const run of runs({}, [crash('sent'), does(2, 0, ordered(1))])) {
+      const { log } = run.world.process(1).state;
+      expect(log).toEqual([
+        expect.stringContaining('start'),
+        expect.stringContaining('echo'),
+        expect.stringContaining('reset'),
+      ]);
+    }
+  });
+
+  test.each([{}, { requests: UDP }])('the reply of a step arrives before a crash at its end, with %j', (network) => {
+    for (const run of runs(network, [crash('received'), does(2, 1, request(0))])) {
+      expect(inputsOf(run, 1)).toEqual([expect.stringContaining(`echoed ${bytes} for`)]);
+      expect(run.world.process(0).incarnation).toBe(2);
+    }
+  });
+});
+
+test.each(['received', 'became asked'])(
+  'with a slow disk, a crash when %s comes after the write and the reply',
+  (when) => {
+    const machine = defineMachine({
+      start(_boot, _saved, ctx) {
+        if (ctx.self === 1) ctx.request(0, { kind: 'put' }, null, S);
+        return 'new';
+      },
+      onRequest(_state, { id }, ctx) {
+        ctx.save('value');
+        ctx.reply(id, { kind: 'done' });
+        return 'asked';
+      },
+      onReply: () => 'answered',
+      onFailure: () => 'failed',
+    });
+    const selectors = { asked: ({ state }: { state: unknown }) => state === 'asked' };
+    const faults = [
+      { at: 0, disk: { nodes: 0, latency: '5ms' } },
+      { at: 0, crash: { nodes: 0, when } },
+    ];
+    const system = defineSystem({ name: 'store', roles: { peer: machine }, selectors });
+    const { simulation } = simulate(system, { nodes: 2, duration: '2s', faults }).finish();
+    expect(simulation.world.process(0)).toMatchObject({ status: 'down', durable: 'value' });
+    expect(simulation.world.process(1).state).toBe('answered');
+  },
+);
 
 describe('in a scenario', () => {
   const run = (...faults: object[]) => simulate(raft, { nodes: 3, duration: '2s', faults }).finish();
