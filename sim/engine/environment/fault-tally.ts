@@ -23,6 +23,8 @@ export interface FaultTally {
   obstacle?: Obstacle;
   /** The ends of the first packet that passed its cut, because they share a host. */
   spared?: readonly [from: Address, to: Address];
+  /** The external processes that exchanged messages with a side of its cut. Replaced, not changed. */
+  bridges?: readonly Address[];
   /** The processes that the last injection hit, if it drew them or named only their hosts. */
   targets?: readonly Address[];
   /** The roles among which its `any` has drawn, and whether it has ever drawn them. Missing in a system with one role. */

@@ -29,8 +29,7 @@ export function applyRule(link: Link, rule: LinkRule, isInRounds: boolean): Link
   };
 }
 
-/** `Network.delayUs` limits the latency, because that concerns each draw. */
-export function applyCalm({ latency, bandwidth }: Link): Link {
+export function makeReliable({ latency, bandwidth }: Link): Link {
   return { latency, loss: 0, duplicate: 0, bandwidth };
 }
 
