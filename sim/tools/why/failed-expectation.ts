@@ -79,12 +79,9 @@ export function readVerdict(question: WhyQuestion, run: Simulation, hasTime: Has
 }
 
 /** Like `readVerdict`, for a run that was not finished. If no controls can follow, it may give up before the end. */
-export function* playToVerdict(
-  plan: Plan,
-  { runner, isExplainedByFix }: Findings,
-): Pausable<Partial<ReturnType<typeof readVerdict>>> {
+export function* playToVerdict(plan: Plan, { runner }: Findings): Pausable<Partial<ReturnType<typeof readVerdict>>> {
   const { question, hasTime } = runner;
-  const needsEnd = !isExplainedByFix && plan.expect.some((each) => isConcerned(each, question, plan));
+  const needsEnd = plan.expect.some((each) => isConcerned(each, question, plan));
   const run = new Simulation(plan);
   yield* playWithin(hasTime, run, plan.durationUs, needsEnd ? Infinity : MAX_EVENTS_FOR_WARNINGS);
   if (run.finished) return readVerdict(question, run, hasTime);

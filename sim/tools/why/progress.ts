@@ -46,7 +46,7 @@ function summarize(results: Results, subject: WhySubject): string {
 
 /** How far the controls have come; empty while it is the turn of the replays, or if none will follow. */
 function describeProgress({ findings, unmet }: Results, { question }: WhySubject): readonly Sentence[] {
-  const isTheirTurn = findings ? findings.isComplete && !findings.isExplainedByFix : question.kind === 'run';
+  const isTheirTurn = findings ? findings.isComplete : question.kind === 'run';
   return unmet && isTheirTurn ? [progressSentence(unmet.controls)] : [];
 }
 
