@@ -141,7 +141,7 @@ export class Track {
     this.addUnserved();
     const dueUs = startUs + overdueAfterUs(simulation.plan, operation.kind);
     const file = simulation.findFile(id);
-    const isPublication = operation.kind === simulation.plan.system.publishing?.operation;
+    const isPublication = operation.kind === simulation.plan.system.builtIn?.publishing.operation;
     if (file !== undefined && isPublication) this.publishedUs.set(file, startUs);
     const publishedUs = file === undefined || isPublication ? undefined : this.publishedUs.get(file);
     const fileAgeUs = publishedUs === undefined ? undefined : startUs - publishedUs;

@@ -228,15 +228,16 @@ test.each([
   ['membership', 'memberhsip'],
   ['configure', 'configur'],
   ['messages', 'message'],
-])('a system whose %s is named %s does not run with the default', (name, misspelt) => {
+  ['scene', 'scen'],
+])('a system whose %s is named %s is refused', (name, misspelt) => {
   const { [name]: part, ...rest } = createParts();
-  const { contractViolation } = new Simulation(planOf(defineSystem({ ...rest, [misspelt]: part })));
-  expect(contractViolation?.message).toMatch(new RegExp(`^${misspelt} is .*, expected it under the name ${name}$`));
+  expect(() => defineSystem({ ...rest, [misspelt]: part })).toThrow(`no part "${misspelt}"; did you mean "${name}"?`);
 });
 
-test('a misspelt part that only shows a run does not end it', () => {
-  const { scene, ...rest } = createParts();
-  expect(play(defineSystem({ ...rest, scen: scene })).report.run.ending).toBe('complete');
+test('a part that no system has is refused, also in a copy of a system', () => {
+  const isLocalMessage = () => true;
+  expect(() => defineSystem({ ...createParts(), isLocalMessage })).toThrow('a system has no part "isLocalMessage"');
+  expect(() => planOf({ ...chord, isLocalMessage })).toThrow('a system has no part "isLocalMessage"');
 });
 
 test('a hook keeps its object, also one with private fields', () => {

@@ -45,11 +45,14 @@ const parrot = defineSystem({
   },
   operations: { get: operation('get'), put: operation('put') },
   commonNames: { request: 'get', file: 'file', variant: 'default' },
-  publishing: {
-    operation: 'put',
-    read({ says, peer, version }) {
-      if (says === 'holders') return { kind: says, holders: [peer] };
-      return says === 'content' ? { kind: says, isFrom: ({ id }) => id === version } : { kind: says };
+  builtIn: {
+    optionalFields: [],
+    publishing: {
+      operation: 'put',
+      read({ says, peer, version }) {
+        if (says === 'holders') return { kind: says, holders: [peer] };
+        return says === 'content' ? { kind: says, isFrom: ({ id }) => id === version } : { kind: says };
+      },
     },
   },
 });
