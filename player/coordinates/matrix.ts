@@ -2,8 +2,7 @@
 import type { Arrow, RichText, SceneCell, SceneTone } from '../../sim/index.ts';
 import { CELLS } from '../scene/legend.ts';
 import type { ShownNode, ShownScene } from '../scene/shown-scene.ts';
-import type { ShownSplit } from '../scene/shown-split.ts';
-import { findRegion } from '../scene/shown-split.ts';
+import { findRegion, type ShownSplit } from '../scene/shown-split.ts';
 import { INVOLVED } from '../scene/weight.ts';
 import { clipText } from '../wording/rich-text.ts';
 import { heading, type Point, straight } from './geometry.ts';

@@ -5,8 +5,7 @@
 import { sumOf } from '../../sim/base/collections.ts';
 import type { Address, RichText } from '../../sim/index.ts';
 import type { ShownNode, ShownScene } from '../scene/shown-scene.ts';
-import type { ShownRegion, ShownSplit } from '../scene/shown-split.ts';
-import { findRegion } from '../scene/shown-split.ts';
+import { findRegion, type ShownRegion, type ShownSplit } from '../scene/shown-split.ts';
 import { clipText, plainText } from '../wording/rich-text.ts';
 import { drawCurves, splitForCurves } from './curves.ts';
 import { writeFacts } from './facts.ts';

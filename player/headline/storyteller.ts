@@ -12,8 +12,7 @@ import { DEGRADED_LINKS, SLOW_DISKS } from '../../sim/observers/recovery/lasting
 import type { Recovery } from '../../sim/observers/recovery/recoveries.ts';
 import { neededRepair } from '../../sim/report/recoveries.ts';
 import { MAX_SCOUTED_NODES } from '../step-by-step/scout.ts';
-import type { Player } from '../time-travel/player.ts';
-import { readMoment } from '../time-travel/player.ts';
+import { type Player, readMoment } from '../time-travel/player.ts';
 import { type FaultMarker, isIdleFault } from '../timeline/event-markers.ts';
 import { compareMoments } from '../timeline/timeline.ts';
 import { hasSentence, isAtOneEvent, isChurn, isHarmless } from '../wording/fault-text.ts';

@@ -6,8 +6,7 @@
  */
 import { SECOND } from '../../sim/base/time.ts';
 import type { OperationRecord } from '../../sim/index.ts';
-import type { Player } from '../time-travel/player.ts';
-import { readMoment } from '../time-travel/player.ts';
+import { type Player, readMoment } from '../time-travel/player.ts';
 import { type FaultLabels, type FaultMarker, isIdleFault } from '../timeline/event-markers.ts';
 import { compareMoments } from '../timeline/timeline.ts';
 import { isChurn } from '../wording/fault-text.ts';

@@ -6,8 +6,7 @@
 import { isShallowEqual } from '../../sim/base/collections.ts';
 import type { Address, OperationId } from '../../sim/index.ts';
 import type { IsTimeUp } from '../clock.ts';
-import type { Player } from '../time-travel/player.ts';
-import { readMoment } from '../time-travel/player.ts';
+import { type Player, readMoment } from '../time-travel/player.ts';
 import { compareMoments } from '../timeline/timeline.ts';
 import { isChurn } from '../wording/fault-text.ts';
 import { Narrator } from './narrator.ts';

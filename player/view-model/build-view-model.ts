@@ -6,8 +6,7 @@ import type { Scenario } from '../../sim/scenario/load.ts';
 import { headerSections } from '../../sim/scenario/syntax/header.ts';
 import { stallText } from '../../sim/steps/text.ts';
 import { buildScene, type SceneOptions } from '../scene/scene.ts';
-import type { Player } from '../time-travel/player.ts';
-import { readMoment } from '../time-travel/player.ts';
+import { type Player, readMoment } from '../time-travel/player.ts';
 import {
   type Bookmark,
   bookmarksOn,

@@ -2,8 +2,7 @@
 import { expect, test } from 'vitest';
 import type { SessionAction } from '../../../player/session/action.ts';
 import { openSession } from '../../../player/session/session.ts';
-import type { StepFigures } from '../../../sim/recording/lesson/figures.ts';
-import { pickFigures } from '../../../sim/recording/lesson/figures.ts';
+import { pickFigures, type StepFigures } from '../../../sim/recording/lesson/figures.ts';
 import { bookmarksOf } from '../../../sim/recording/recording.ts';
 import { loadText } from '../../support/load-text.ts';
 import { isLong } from '../../support/long.ts';

@@ -1,8 +1,7 @@
 /** A plot of each gauge over time. The outline's values, from the unchanged run, are grey. */
 
 import { type PointerEvent, useState } from 'react';
-import type { Gauge } from '../../../../player/view-model/gauges.ts';
-import { lacksSubject } from '../../../../player/view-model/gauges.ts';
+import { type Gauge, lacksSubject } from '../../../../player/view-model/gauges.ts';
 import { maxOf } from '../../../../sim/base/collections.ts';
 import { formatValue } from '../../../../sim/base/format.ts';
 import { formatClock } from '../format.ts';
