@@ -23,42 +23,37 @@ const PAGES = ['README.md', 'CHANGELOG.md'];
 /** The groups are the text, the path, and the section. */
 export const RELATIVE_LINK = /\[([^\]]*)\]\(([^):#]+)(#[^)]*)?\)/g;
 
-/** @throws InputError if that fails. */
-export function pack(): Tarball {
-  const root = isClone ? PROJECT : join(PROJECT, '..');
+/**
+ * @param built a complete `build/`, if there is one.
+ * @throws InputError if that fails.
+ */
+export function pack(built = isClone ? null : PROJECT): Tarball {
+  const root = built === null ? PROJECT : join(built, '..');
   using copy = mkdtempDisposableSync(join(tmpdir(), 'peerscope-'));
   const build = join(copy.path, 'build');
-  if (isClone) outputOf(spawnSync(process.execPath, ['scripts/package.mjs', build], { cwd: root, encoding: 'utf8' }));
-  else cpSync(PROJECT, build, { recursive: true, filter: (path) => basename(path) !== CODE_CACHE });
+  if (built !== null) cpSync(built, build, { recursive: true, filter: (path) => basename(path) !== CODE_CACHE });
+  else outputOf(spawnSync(process.execPath, ['scripts/package.mjs', build], { cwd: root, encoding: 'utf8' }));
   for (const name of [...PAGES, 'LICENSE', 'package.json']) cpSync(join(root, name), join(copy.path, name));
   adaptToPackage(copy.path);
-  // On Windows, npm is a script that only a shell starts.
-  const name = outputOf(spawnSync('npm pack --silent', { cwd: copy.path, shell: true, encoding: 'utf8' })).trim();
+  // On Windows, npm is a script that only a shell starts. It inherits the options of an npm that has started us.
+  const command = 'npm pack --silent --json=false --pack-destination=.';
+  const name = outputOf(spawnSync(command, { cwd: copy.path, shell: true, encoding: 'utf8' })).trim();
   const content = readFileSync(join(copy.path, name));
   const hash = createHash('sha256').update(content).digest('hex').slice(0, 8);
   return { name: name.replace(/\.tgz$/, `-${hash}.tgz`), content };
 }
 
-/** Rewrites the files beside `build/`, which were written for a clone. */
+/** Rewrites the files beside `build/`, which were written for a clone. The folder must be a copy. */
 export function adaptToPackage(folder: string): void {
   rewrite(join(folder, 'package.json'), (text) => {
     // npm would warn about the scripts and the tools.
     const { scripts, devDependencies, workspaces, allowScripts, ...manifest } = JSON.parse(text);
     return `${JSON.stringify(manifest, null, 2)}\n`;
   });
-  linkToBuild(folder);
-}
-
-/** In the package, the manual and the scenarios are in `build/`. */
-export function linkToBuild(folder: string): void {
+  // In the package, the manual and the scenarios are in `build/`.
   const relink = (link: string, text: string, path: string, section = '') =>
     existsSync(join(folder, 'build', path)) ? `[${text}](build/${path}${section})` : link;
   for (const name of PAGES) rewrite(join(folder, name), (text) => text.replace(RELATIVE_LINK, relink));
-}
-
-/** The inverse of `linkToBuild`. */
-export function linkToSources(folder: string): void {
-  for (const name of PAGES) rewrite(join(folder, name), (text) => text.replaceAll('](build/', ']('));
 }
 
 function rewrite(file: string, change: (text: string) => string): void {

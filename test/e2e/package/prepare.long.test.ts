@@ -1,5 +1,5 @@
-/** What npm's `prepare` changes, with the real npm. Only the build itself is left out. */
-import { mkdirSync, readFileSync } from 'node:fs';
+/** What npm's `prepare` and `postpack` change, with the real npm. Only the build itself is left out. */
+import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, onTestFinished, test } from 'vitest';
@@ -8,16 +8,22 @@ import { smallRepository } from '../../support/repository.ts';
 import { type } from './user.ts';
 
 const MANIFEST = { name: 'small', version: '1.0.0', type: 'module' };
+const scripts = { prepare: 'node scripts/prepare.mjs', postpack: 'node scripts/postpack.mjs' };
 const FILES = {
-  'package.json': JSON.stringify({ ...MANIFEST, scripts: { prepare: 'node scripts/prepare.mjs' } }),
+  'package.json': JSON.stringify({ ...MANIFEST, scripts }),
   'README.md': '[manual](docs/a.md)',
   'CHANGELOG.md': '',
   'build/docs/a.md': '',
+  LICENSE: '',
   'scripts/package.mjs': '',
+  'scripts/typescript.mjs': '',
 };
 
 function createFolders() {
-  const clone = smallRepository(['scripts/prepare.mjs', 'cli/new/pack.ts', 'loader/process'], FILES);
+  const clone = smallRepository(
+    ['scripts/prepare.mjs', 'scripts/postpack.mjs', 'cli/new/pack.ts', 'loader/process', 'loader/disk'],
+    FILES,
+  );
   const project = smallRepository([], { 'package.json': '{}' });
   onTestFinished(clone.remove);
   onTestFinished(project.remove);
@@ -33,18 +39,25 @@ test.each(['', '--install-links'])('"npm install FOLDER %s" leaves the clone as 
   expect(read(clone, 'README.md')).toBe(FILES['README.md']);
 });
 
-test('"npm pack" into a folder that is missing fails, and leaves the README as it was', async () => {
-  const { clone } = createFolders();
-  expect(await type(clone, 'npm pack --pack-destination missing', [1, 254])).toMatch(/ENOENT.*missing/);
-  expect(read(clone, 'README.md')).toBe(FILES['README.md']);
-});
-
-test.each(['missing --dry-run', 'out'])('"npm pack FOLDER --pack-destination %s" packs', async (flags) => {
+test.each([
+  ['', 'small-1.0.0.tgz'],
+  ['--json --pack-destination out', 'out/small-1.0.0.tgz'],
+])('"npm pack FOLDER %s" adapts the package, and writes to no source file', async (flags, file) => {
   const { clone, project } = createFolders();
   mkdirSync(join(project, 'out'));
-  await type(project, `npm pack "${clone}" --pack-destination ${flags}`);
-  // This clone has no `postpack`, which would restore them.
-  expect(read(clone, 'README.md')).toBe('[manual](build/docs/a.md)');
+  // A file that is never written is right whenever the command is interrupted.
+  const readTimes = () => Object.keys(FILES).map((name) => statSync(join(clone, name)).ctimeMs);
+  const before = readTimes();
+  await type(project, `npm pack "${clone}" ${flags} && tar -xf ${file}`);
+  expect(readTimes()).toEqual(before);
+  expect(read(project, 'package/README.md')).toBe('[manual](build/docs/a.md)');
+  expect(JSON.parse(read(project, 'package/package.json'))).toEqual(MANIFEST);
+});
+
+test('"npm pack --dry-run" writes no package', async () => {
+  const { clone } = createFolders();
+  await type(clone, 'npm pack --dry-run');
+  expect(existsSync(join(clone, 'small-1.0.0.tgz'))).toBe(false);
 });
 
 test('an install from git has no scripts, and its links lead into build/', async () => {
