@@ -55,7 +55,9 @@ export function findCode({ givenCode, named, env }: CodeSetting): (Code & { read
   if (module === null) return null;
   const code = galleryCode(module);
   // Without the option, the files that this command writes would get the project's code.
-  return project === null ? { ...code, isGuessed: !isOfGallery } : { ...code, options: `--systems ${code.name}` };
+  return project === null
+    ? { ...code, isGuessed: !isOfGallery }
+    : { ...code, options: `--systems ${shellQuote(code.name)}` };
 }
 
 /** A command that runs the same code as this one. */

@@ -1,5 +1,6 @@
 /** The run in a file that may be a scenario or a recording. */
 
+import { shellQuote } from '../sim/base/escape.ts';
 import type { Recording } from '../sim/recording/recording.ts';
 import { Replay } from '../sim/recording/replay.ts';
 import { type MakePlayable, playableFromPlan, playableFromRecording } from '../sim/tools/compare/lockstep.ts';
@@ -55,5 +56,7 @@ function loadUnedited(file: string, options: Edits, context: LoadContext) {
 }
 
 function formatEdits({ set = [], seed }: Edits): string {
-  return [...set.map((edit) => ` --set ${edit}`), ...(seed === undefined ? [] : [` --seed ${seed}`])].join('');
+  return [...set.map((edit) => ` --set ${shellQuote(edit)}`), ...(seed === undefined ? [] : [` --seed ${seed}`])].join(
+    '',
+  );
 }

@@ -13,6 +13,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { availableParallelism } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { shellQuote } from '../sim/base/escape.ts';
 
 const { values: options, positionals: words } = parseArgs({
   allowPositionals: true,
@@ -44,7 +45,7 @@ function runTests(name: string, args: readonly string[]): Search {
     run(seed, folder) {
       const env = { PEERSCOPE_SEED: String(seed), PEERSCOPE_FAILURES: resolve(folder) };
       const { passed, log } = runNode(['node_modules/vitest/vitest.mjs', 'run', '--maxWorkers=1', ...args], env);
-      return { passed, log: `PEERSCOPE_SEED=${seed} npm test -- ${args.join(' ')}\n${log}` };
+      return { passed, log: `PEERSCOPE_SEED=${seed} npm test -- ${args.map(shellQuote).join(' ')}\n${log}` };
     },
   };
 }
@@ -58,7 +59,7 @@ function hunt(file: string): Search {
       const findings = readdirSync(folder).filter((name) => name.endsWith('.yaml'));
       const shrink = (name: string) => runNode(['scripts/sim.mjs', 'shrink', join(folder, name), '--seconds', '60']);
       const shrunk = findings.map((name) => shrink(name).log);
-      return { passed, log: [`./peerscope ${args.join(' ')}`, log, ...shrunk].join('\n') };
+      return { passed, log: [`./peerscope ${args.map(shellQuote).join(' ')}`, log, ...shrunk].join('\n') };
     },
   };
 }

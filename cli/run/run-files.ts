@@ -90,11 +90,15 @@ export async function saveTables(targets: RunTargets, report: Report, simulation
   ];
 }
 
+const loadPageWriter = (shell: Shell) => requireExtension(shell.extensions.web, 'web').loadPageWriter();
+
 /** Prints why it has failed, and does not throw, so that the caller can still write its own files. */
-export async function savePage(source: Source, target: OutputTarget, shell: Shell): Promise<boolean> {
+export async function savePage(
+  shell: Shell,
+  write: (writer: Awaited<ReturnType<typeof loadPageWriter>>) => Promise<void>,
+): Promise<boolean> {
   try {
-    const { writePage } = await requireExtension(shell.extensions.web, 'web').loadPageWriter();
-    await writePage(source, target, shell);
+    await write(await loadPageWriter(shell));
     return true;
   } catch (error) {
     if (!(error instanceof InputError)) throw error;

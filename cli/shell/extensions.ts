@@ -10,6 +10,7 @@ import type { LoadedRecording } from '../../loader/recording.ts';
 import type { AddCommand } from '../commands/command.ts';
 import type { ReplayOptions } from '../commands/running.ts';
 import type { OutputTarget } from '../files/target.ts';
+import type { Ending } from '../files/write.ts';
 import type { ExitCode } from './exit-code.ts';
 
 /** Code is loaded only when it is needed, so that `--help` and a plain run start fast. */
@@ -32,8 +33,13 @@ export interface Extensions<Shell> extends LoaderExtensions {
   };
   readonly web?: WithCommands<Shell> & {
     readonly loadPageWriter: Lazy<{
-      writePage(run: Source, target: OutputTarget, shell: Shell): Promise<void>;
-      writeExperimentPage(experiment: LoadedExperiment, target: OutputTarget, shell: Shell): Promise<void>;
+      writePage(run: Source, target: OutputTarget, shell: Shell, ending: Ending): Promise<void>;
+      writeExperimentPage(
+        experiment: LoadedExperiment,
+        target: OutputTarget,
+        shell: Shell,
+        ending: Ending,
+      ): Promise<void>;
       writePageBeside(run: Source, shell: Shell): Promise<void>;
     }>;
     readonly loadServer: Lazy<{ serveShippedSite(shell: Shell): Promise<ExitCode> }>;

@@ -1,5 +1,7 @@
 /** What a warning says, and its text. */
 
+import { shellQuote } from '../base/escape.ts';
+
 /** The content of a warning. */
 export interface Symptom {
   /** What it is about, such as a setting or a kind of operation; empty for the whole run. Tools group runs by it. */
@@ -21,7 +23,7 @@ export function formatWarning({ evidence, remedy }: Symptom): string {
 
 /** Writes edits as advice: `Try --set config.t2=1s.` @param edits values by their paths in a scenario. */
 export function formatAdvice(edits: Readonly<Record<string, string | number>>): string {
-  const options = Object.entries(edits).map(([path, value]) => `--set ${path}=${value}`);
+  const options = Object.entries(edits).map(([path, value]) => `--set ${shellQuote(`${path}=${value}`)}`);
   return `Try ${options.join(' ')}.`;
 }
 

@@ -2,7 +2,7 @@
 
 import { parse } from 'node:path';
 import type { OutputTarget } from '../../../cli/files/target.ts';
-import { writeOutput } from '../../../cli/files/write.ts';
+import { type Ending, writeOutput } from '../../../cli/files/write.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { listOutsideFiles } from '../../../loader/data-files.ts';
 import { writeNew } from '../../../loader/disk/write.mjs';
@@ -16,9 +16,14 @@ import type { LoadedRecording } from '../../../loader/recording.ts';
 import { escapeLine } from '../../../sim/base/escape.ts';
 import { renderExperimentPage, renderPage } from '../page/render.ts';
 
-export async function writePage(run: Source | LoadedRecording, target: OutputTarget, shell: Shell): Promise<void> {
+export async function writePage(
+  run: Source | LoadedRecording,
+  target: OutputTarget,
+  shell: Shell,
+  ending?: Ending,
+): Promise<void> {
   const html = await renderPage(run, shell, 'recording' in run ? await loadOtherParts(run, shell) : []);
-  writeOutput(target, html);
+  writeOutput(target, html, ending);
   announcePage(run, target.path, html, shell);
 }
 
@@ -26,9 +31,10 @@ export async function writeExperimentPage(
   experiment: LoadedExperiment,
   target: OutputTarget,
   shell: Shell,
+  ending?: Ending,
 ): Promise<void> {
   const html = await renderExperimentPage(experiment);
-  writeOutput(target, html);
+  writeOutput(target, html, ending);
   announcePage(experiment.sources[0], target.path, html, shell);
 }
 

@@ -2,6 +2,7 @@
  * Settings may depend on each other, as a timeout does on a period. The remedy for one conflict can
  * cause the next, and each cell of a study may have its own. One error should cover them all.
  */
+import { shellQuote } from '../../base/escape.ts';
 import { pathOf } from '../play.ts';
 import type { Problem } from './problem.ts';
 
@@ -44,5 +45,5 @@ export function withRemedy(first: Problem, combinations: readonly Combination[])
     chosen.set(pathOf(override), { override, conflict });
     [valid, changes] = [0, changes + 1];
   }
-  return { ...first, hint: `add --set ${listOverrides().join(' --set ')}`, notes };
+  return { ...first, hint: `add --set ${listOverrides().map(shellQuote).join(' --set ')}`, notes };
 }

@@ -90,6 +90,7 @@ test.each([
   ['--vary fault=none --vary fault=crash', '--vary fault is given twice'],
   ['--vary seed=1..13', 'expected at most 12'],
   ['--vary system --trace t.ndjson', 'choose one, as with --vary system=ring'],
+  ['--vary faults=[],[{at:\t1s,crash:\tany}] --trace t.ndjson', 'as with --vary "faults=[]"'],
 ])('%s is refused', async (options, message) => {
   const { code, err } = await run(...options.split(' '));
   expect(err).toContain(message);

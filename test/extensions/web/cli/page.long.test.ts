@@ -63,3 +63,16 @@ test('each embedded file from outside the folder is named, also if the run does 
   const { err } = await sim(['page', 'inbox/a.yaml', '--out', 'data.html'], { env });
   expect(err.match(/\S+\.csv/g)).toEqual(['../far.csv']);
 });
+
+test.each([
+  ['one', []],
+  ['several', ['--vary', 'seed=1,2']],
+])('after Ctrl-C, --page --force keeps the old file, and the page of %s takes the next name', async (name, options) => {
+  writeFiles(env.INIT_CWD, { [`${name}.html`]: 'old' });
+  const args = ['greet.yaml', '--set', 'duration=1000s', '--quiet', '--page', `${name}.html`, '--force', ...options];
+  const { code, err } = await sim(args, { env, signal: { name: 'SIGINT', afterTurns: 3 }, tickMs: 30 });
+  expect(code).toBe(130);
+  expect(textOf(`${name}.html`)).toBe('old');
+  expect(err).toContain(`The output is in ${name}-2.html.`);
+  expect(textOf(`${name}-2.html`)).toContain('</html>');
+});
