@@ -13,9 +13,8 @@ const known = new WeakMap<object, string | null>();
 
 /** The error for a system from a CommonJS file that is not strict, or that requires such a file; else null. */
 export function describeSloppyFile({ roles }: { readonly roles: object }): string | null {
-  if (!known.has(roles)) known.set(roles, findSloppyFile(roles));
-  const file = known.get(roles);
-  if (file == null) return null;
+  const file = known.getOrInsertComputed(roles, findSloppyFile);
+  if (file === null) return null;
   return `${portableRelative('.', file)}: begin the file with 'use strict', or JavaScript silently ignores an assignment to a frozen state`;
 }
 

@@ -35,9 +35,7 @@ const interned = new Map<string, Style>();
 
 /** Equal styles are the same object, so that neighbouring cells compare by reference. */
 function intern(style: Style): Style {
-  const key = `${style.tone} ${style.bold} ${style.inverse}`;
-  if (!interned.has(key)) interned.set(key, style);
-  return interned.get(key) as Style;
+  return interned.getOrInsert(`${style.tone} ${style.bold} ${style.inverse}`, style);
 }
 
 export const style = (tone: Tone) => intern({ tone, bold: false, inverse: false });

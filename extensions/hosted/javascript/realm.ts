@@ -49,7 +49,7 @@ export function startRealm(
     block: thread === undefined ? null : block,
   };
   prelude ??= new vm.Script(thread?.prelude ?? readPrelude(), { filename: 'peerscope:prelude' });
-  const inside: Inside = prelude.runInContext(context)(outside, (name: string) => inside.requireBuiltin(name));
+  const inside: Inside = prelude.runInContext(context)(outside);
   let isFirstStep = true;
   return {
     step(...step) {

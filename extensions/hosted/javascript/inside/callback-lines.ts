@@ -24,8 +24,7 @@ function findFrame(text: string): string | null {
 export function reportCallback(name: string, callback: unknown): void {
   if (typeof callback !== 'function') return;
   const text = Function.prototype.toString.call(callback);
-  if (!frames.has(text)) frames.set(text, findFrame(text));
-  const frame = frames.get(text);
+  const frame = frames.getOrInsertComputed(text, findFrame);
   const source: CallSource = { kind: 'source', effect: 'handle', stack: `\n    at ${name} (${frame})` };
   if (frame !== null) writeLine(JSON.stringify(source));
 }

@@ -96,12 +96,9 @@ export function importCommonJs(module: ModuleRecord): void {
 // --- Namespace objects ---
 
 function getNamespace(module: ModuleRecord): Exports {
-  if (!namespaces.has(module))
-    namespaces.set(
-      module,
-      module.exports === null ? wrapCommonJs(module, false) : createNamespace(bindExports(module)),
-    );
-  return namespaces.get(module)!;
+  return namespaces.getOrInsertComputed(module, () =>
+    module.exports === null ? wrapCommonJs(module, false) : createNamespace(bindExports(module)),
+  );
 }
 
 /** What `require` returns for an ES module in Node. */

@@ -3,8 +3,8 @@
  *
  * Small differences from Node, besides those in `docs/reference/hosted-code.md`:
  * - Promises of built-in functions, such as `events.once`, may settle a few jobs earlier or later.
- * - `buffer` has no pool, and `allocUnsafe` returns zeros. Of typed arrays, streams accept only
- *   `Uint8Array`. `readline` never treats its input as a terminal.
+ * - `buffer` has no pool, and `allocUnsafe` returns zeros.
+ * - `readline` never treats its input as a terminal.
  * - Hashes and ciphers are no instances of `crypto.Hash` and the like, and become streams on demand.
  * - There is no event `warning`, and `performance.mark` and `performance.measure` do nothing.
  * - `util.inspect` shows promises, events and signals in another form, and ignores `inspect.styles`.
@@ -142,8 +142,9 @@ const loaded = new Map<string, object>();
 /** @throws if Node has no such module. */
 export function requireBuiltin(specifier: string): object {
   const name = specifier.replace(/^node:/, '');
-  if (!loaded.has(name)) loaded.set(name, Object.hasOwn(BUILTINS, name) ? BUILTINS[name]() : refuseModule(specifier));
-  return loaded.get(name)!;
+  return loaded.getOrInsertComputed(name, () =>
+    Object.hasOwn(BUILTINS, name) ? BUILTINS[name]() : refuseModule(specifier),
+  );
 }
 
 /** `process.getBuiltinModule`. */

@@ -1,70 +1,60 @@
-/** The module `stream`: the npm package readable-stream, and what that lacks. `prelude.ts` changes its `read`. */
-import type { Duplex, DuplexOptions, Writable } from 'node:stream';
-import { nextTick } from '../event-loop.ts';
-import { makeRefusal } from '../refusals.ts';
+/**
+ * The module `stream`: Node's own files, which each realm runs again, so that they use its promises,
+ * `nextTick` and `Buffer`. `prelude-build.mjs` copies them.
+ */
 import { TextDecoder } from '../web/encoding.ts';
-import { createAbortError } from './abortable.ts';
 import { Buffer } from './buffer.ts';
+import { createInternals, primordials } from './stream-internals.ts';
 
-/** Node's default. The package has 16 KiB. */
-const HIGH_WATER_MARK_BYTES = 64 * 1024;
+/** By Node's name for each file. `prelude-build.mjs` declares it. */
+declare const $nodeFiles: Readonly<
+  Record<string, (module: { exports: unknown }, require: (name: string) => unknown, primordials: object) => void>
+>;
 
-let streams: typeof import('node:stream') | undefined;
+const modules = new Map<string, { exports: unknown }>();
+let internals: Readonly<Record<string, object>> | undefined;
 
-/** The first call loads the package, which takes milliseconds. */
-export function loadStreams(): typeof import('node:stream') {
-  if (streams !== undefined) return streams;
-  const { Stream } = require('readable-stream');
-  for (const name of ['Readable', 'Writable', 'Duplex'])
-    for (const method of ['fromWeb', 'toWeb']) Stream[name][method] = makeRefusal(`stream.${name}.${method}`);
-  Stream.setDefaultHighWaterMark(false, HIGH_WATER_MARK_BYTES);
-  Stream.Writable.prototype[Symbol.asyncDispose] = disposeWritable;
-  streams = Object.assign(Stream, { duplexPair });
-  return Stream;
-}
+/** The first call runs the files, which takes milliseconds. */
+export const loadStreams = () => requireNodeFile('stream') as typeof import('node:stream');
 
-async function disposeWritable(this: Writable): Promise<void> {
-  if (!this.destroyed) this.destroy(this.writableFinished ? undefined : createAbortError({ reason: undefined }));
-  await loadStreams()
-    .promises.finished(this)
-    .catch((error: Error) => {
-      if (error.name !== 'AbortError') throw error;
-    });
-}
-
-function duplexPair(options?: DuplexOptions): Duplex[] {
-  /** For each side, the callback of the write that waits until the other side reads. */
-  const waiting: (() => void)[][] = [[], []];
-  const createSide = (own: number): Duplex =>
-    new (loadStreams().Duplex)({
-      ...options,
-      read: () => waiting[1 - own].pop()?.(),
-      write(chunk, _encoding, done) {
-        // An empty chunk causes no read.
-        if (chunk.length === 0) return nextTick(done);
-        waiting[own].push(done);
-        sides[1 - own].push(chunk);
-      },
-      final: (done) => sides[1 - own].once('end', done).push(null),
-    });
-  const sides = [0, 1].map(createSide);
-  return [...sides];
+function requireNodeFile(name: string): unknown {
+  internals ??= createInternals(requireNodeFile);
+  if (Object.hasOwn(internals, name)) return internals[name];
+  const known = modules.get(name);
+  if (known !== undefined) return known.exports;
+  if (!Object.hasOwn($nodeFiles, name)) throw new Error(`the streams of this Node need ${name}: use Node 26`);
+  // The files require each other in circles, so a module is known before it has run.
+  const module = modules.getOrInsert(name, { exports: {} });
+  $nodeFiles[name](module, requireNodeFile, primordials);
+  return module.exports;
 }
 
 type Source = AsyncIterable<string | Uint8Array>;
 
+/** As a `Blob` reads its parts. */
+function toBytes(chunk: unknown): Uint8Array {
+  if (ArrayBuffer.isView(chunk)) return new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.byteLength);
+  return chunk instanceof ArrayBuffer ? new Uint8Array(chunk) : Buffer.from(String(chunk));
+}
+
 async function buffer(source: Source): Promise<Uint8Array> {
   const chunks = [];
-  for await (const chunk of source) chunks.push(Buffer.from(chunk));
+  for await (const chunk of source) chunks.push(toBytes(chunk));
   return Buffer.concat(chunks);
 }
 
-const text = async (source: Source) => new TextDecoder().decode(await buffer(source));
+async function text(source: Source): Promise<string> {
+  const decoder = new TextDecoder();
+  let all = '';
+  for await (const chunk of source) all += typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true });
+  return all + decoder.decode();
+}
 
-/** The module `stream/consumers`. */
+/** The module `stream/consumers`. Node's own needs `Blob`. */
 export const consumers = {
   buffer,
   text,
   arrayBuffer: async (source: Source) => (await buffer(source)).buffer,
+  bytes: async (source: Source) => new Uint8Array(await buffer(source)),
   json: async (source: Source) => JSON.parse(await text(source)),
 };
