@@ -14,6 +14,13 @@ export const FAULTS: Readonly<Record<string, Fault<unknown>>> = Object.fromEntri
   Object.entries<Fault<unknown>>(list).sort(([a], [b]) => (a < b ? -1 : 1)),
 );
 
+/** The faults that a search can be given by a name, each with its kind. `join` is the only other name. */
+export const NAMED_FAULTS = Object.fromEntries(
+  Object.entries(FAULTS).flatMap(([kind, { named = {} }]) =>
+    Object.entries(named).map(([name, draw]) => [name, { kind, draw }] as const),
+  ),
+);
+
 export function isFault(action: { readonly kind: string }): action is FaultAction {
   return Object.hasOwn(FAULTS, action.kind);
 }

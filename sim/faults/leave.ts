@@ -16,4 +16,6 @@ export const leave = defineFault({
     }),
   explored: 'leave',
   members: 'go',
+  hasGuard: true,
+  named: { leave: ({ one }) => one() },
 });

@@ -88,7 +88,7 @@ describe("the README's test, on its lossy links", () => {
   const options = parse(/chord, (\{.*\})\);/s.exec(readFileSync('docs/examples/ring.test.ts', 'utf8'))[1]);
 
   test('passes the correct Chord in a run whose ring is not ideal while packets are lost', async () => {
-    const { failure, warnings } = await runFuzz(chord, { ...options, seed: 25 }, folder);
+    const { failure, warnings } = await runFuzz(chord, { ...options, seed: 45 }, folder);
     expect(failure).toBeNull();
     expect(warnings.join()).toContain('once the packet loss had ended');
   });

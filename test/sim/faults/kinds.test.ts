@@ -20,7 +20,7 @@ const ENTRIES: Readonly<Record<string, readonly unknown[]>> = {
     { nodes: 'n1', when: 'saved twice' },
     { nodes: 'n1', within: '1s' },
   ],
-  crashHost: ['n1', { nodes: 'n1', restart: 'after 1m' }],
+  crashHost: ['n1', { nodes: 'n1', restart: 'after 1m' }, { nodes: 'n1', guard: true }],
   degrade: [
     { loss: 0.1 },
     { nodes: 'n1', duplicate: 0.2, for: '1s' },
@@ -56,6 +56,8 @@ const ENTRIES: Readonly<Record<string, readonly unknown[]>> = {
     ['n1', 'rest'],
     { between: ['n1', 'n2', 'n3'], for: '1s' },
     { between: ['n1', 'n2'], 'one-way': true },
+    { between: ['n1', 'n2', 'n3', 'rest'], ring: true },
+    { between: ['n1', 'n2', 'rest'], ring: true },
     { between: ['n1', 'n2'], answers: 'unreachable' },
     ['rest', 'rest'],
     'n1',

@@ -27,6 +27,7 @@ const ALL = '01 02 03 10 12 13 20 21 23 30 31 32';
 describe.each<[string, string, object, string]>([
   ['a partition', 'partition', { between: ['0-1', 'rest'] }, '01 10 23 32'],
   ['a partition that leaves a process out', 'partition', { between: ['p0', 'p1', 'p2'] }, '03 13 23 30 31 32'],
+  ['a ring', 'partition', { between: ['p0', 'p1', 'p2', 'rest'], ring: true }, '01 03 10 12 21 23 30 32'],
   ['a one-way partition', 'partition', { between: ['p0', 'rest'], 'one-way': true }, '10 12 13 20 21 23 30 31 32'],
   ['an isolation', 'isolate', { nodes: '0-1' }, '23 32'],
   ['a degradation of a node', 'degrade', { nodes: 'p0', loss: 1 }, '12 13 21 23 31 32'],
