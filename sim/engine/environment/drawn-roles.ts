@@ -15,10 +15,7 @@ export function noteDrawnRoles(
 ): void {
   const { plan, processes } = members;
   if (Object.keys(plan.system.roles).length < 2) return;
-  const draws = listDraws([who], {
-    population: members,
-    eligible: () => pool.filter((each) => !members.isExternal(each)),
-  });
+  const draws = listDraws([who], { population: members, eligible: () => pool });
   if (draws.length === 0) return;
   const candidates = new Set(draws.flatMap((draw) => draw.candidates));
   const roles = { ...tally.drawnRoles };

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { defineMachine, defineSystem, settings, z } from '../../../../lib/protocol.ts';
+import { simulate } from '../../../../lib/test.ts';
 import { type ChurnPlan, type ProcessView, planOf, Simulation } from '../../../../sim/index.ts';
 import type { PlanParts } from '../../../../sim/scenario/plan-parts.ts';
 import { at, constant, planFor, S } from '../../../support/engine/scripted-runs.ts';
@@ -185,6 +187,71 @@ test.each([
   const sessions = { length: constant(0.001), downtime: constant(1_000), crashes: 1, equilibrium: true };
   const { world } = new Simulation(planFor({ nodes: 3, churn: [{ sessions, keep }] }));
   expect([0, 1, 2].filter((address) => world.alive(address))).toHaveLength(live);
+});
+
+describe('a replacement', () => {
+  const machine = defineMachine({
+    start: (boot) => ({ boot }),
+    onOperation(state, { id }, ctx) {
+      ctx.complete(id, { kind: 'done' });
+      return state;
+    },
+  });
+  const go = { description: 'Does nothing.', arguments: settings({}), make: () => ({ kind: 'go' }) };
+  const participants = { s: {}, c: { role: 'client', host: 'laptop' }, d: { role: 'client' } };
+  /** By 25 s, the second replacement of each process runs. */
+  function runShop(membership: object, rest: object = {}) {
+    const system = defineSystem({
+      name: 'shop',
+      roles: { server: machine, client: machine },
+      operations: { go },
+      membership,
+    });
+    return simulate(system, {
+      participants,
+      duration: '28s',
+      churn: { sessions: { length: '10s' }, keep: 0 },
+      ...rest,
+    }).finish();
+  }
+  const toSpec = (role: string) => ({ role, name: null, host: null, boot: `new ${role}` });
+
+  test.each([
+    ['no join', {}, {}],
+    ['a join of servers', { join: () => toSpec('server') }, {}],
+    [
+      'a join that takes the role',
+      {
+        joinArguments: settings({ role: z.string().optional() }),
+        join: (_: unknown, { role = 'server' }) => toSpec(role),
+      },
+      'new client',
+    ],
+  ])('has the role of its predecessor in a system with %s', (_, membership, boot) => {
+    const up = runShop(membership).nodes.filter(({ status }) => status === 'up');
+    expect(up.map(({ role }) => role)).toEqual(['server', 'client', 'client']);
+    expect(up[1].state).toEqual({ boot });
+  });
+
+  // The addresses 3 and 6 replace s, 4 and 7 replace c, and 5 and 8 replace d.
+  test.each([
+    ['c', [7]],
+    [1, [7]],
+    ['laptop', [7]],
+    ['1-2', [7, 8]],
+    ['2-7', [8]],
+    ['client', [7, 8]],
+  ])('has its part in a workload by %s', (by, issuers) => {
+    for (const per of ['node', 'all']) {
+      const { simulation } = runShop({}, { workload: { go: { every: '100ms', per, by, from: '25s' } } });
+      expect(new Set(simulation.history.map(({ issuer }) => issuer))).toEqual(new Set(issuers));
+    }
+  });
+
+  test('is no victim of a fault that names its predecessor', () => {
+    const { simulation } = runShop({}, { faults: { at: '25s', crash: 'c' } });
+    expect(simulation.world.alive(7)).toBe(true);
+  });
 });
 
 describe('churn that crashes whole hosts', () => {
