@@ -35,3 +35,13 @@ test('the state of the database has its tables as rows by key, and no chunks', (
   expect(shown).toMatchObject({ news: { 1: article, 2: article, 3: article }, users: { user1: { name: 'user1' } } });
   expect(JSON.stringify(shown)).not.toContain('chunks');
 });
+
+test.each([
+  ['a service', '[commission1]', true],
+  ['a service and a client', '[commission1, user1]', false],
+])('with %s behind a partition, the areas count as served only if all clients are', (_, side, isServed) => {
+  const text = `variant: hardened, duration: 1m, config: { users: 2, services: 2, areas: 2 },
+    faults: { at: 10s, partition: [${side}, rest] }`;
+  const { world, judged } = momentOf(news, text, 40 * SECOND);
+  expect(JSON.stringify(scene(world, judged, focusOn(world, {}))).includes('✓ areas served')).toBe(isServed);
+});
