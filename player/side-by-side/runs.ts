@@ -45,12 +45,14 @@ export class Runs {
   ready = -1;
   /** What the user has done to all runs, in the order of time. */
   injections: readonly TimedInjection[] = [];
-  /** The latest injection, if it has changed nothing in any run. It is then not among `injections`. */
-  needless: TimedInjection | null = null;
+  /** Why the latest injection is not among `injections`. */
+  notice: string | null = null;
   /** One for each run, as soon as `ready` is 0. */
   tracks: Track[] = [];
   /** The step that some runs may have reached already. It is `ready` when all have. */
   private goal = -1;
+  /** The latest injection, until the runs have reached it. */
+  private untried: TimedInjection | null = null;
   private fairness: Fairness | null = null;
   private readonly attempt: Attempt;
 
@@ -109,12 +111,16 @@ export class Runs {
     });
   }
 
-  /** As in one run, later injections are dropped. Runs that are beyond this step begin again. */
+  /** Later injections stay. Runs that are beyond this step begin again. */
   inject(action: Action, step: number): void {
     const timeUs = this.timeOf(step);
+    if (timeUs >= this.endUs) {
+      this.notice = 'The runs are over. Go back to add a fault.';
+      return;
+    }
     const injection = { action, label: actionLabel(action), entry: toScriptEntry(action), timeUs };
-    this.injections = [...this.injections.filter((each) => each.timeUs <= timeUs), injection];
-    this.needless = null;
+    this.injections = [...this.injections, injection].sort((a, b) => a.timeUs - b.timeUs);
+    this.untried = injection;
     if (this.ready !== step || this.goal !== step) this.restart();
     else {
       this.carryOut(injection);
@@ -131,9 +137,11 @@ export class Runs {
 
   private carryOut(injection: TimedInjection): void {
     const changes = this.tracks.map((track, index) => this.attempt(index, () => track.inject(injection)));
+    if (injection !== this.untried) return;
+    this.untried = null;
     if (changes.includes(true)) return;
     this.injections = this.injections.filter((each) => each !== injection);
-    this.needless = injection;
+    this.notice = `Nothing changed: ${injection.label}.`;
   }
 
   private restart(): void {

@@ -15,7 +15,7 @@ export type SideBySideAction =
   | { readonly kind: 'goTo'; readonly timeUs: number }
   /** From the time that the user last asked for, so that two quick keys make two steps. */
   | { readonly kind: 'skip'; readonly us: number }
-  | { readonly kind: 'whatIf'; readonly fault: HostFault; readonly hosts: readonly string[] }
+  | { readonly kind: 'whatIf'; readonly fault: HostFault; readonly hosts: readonly string[]; readonly plays?: boolean }
   /** Takes back all of the user's faults. */
   | { readonly kind: 'undo' };
 
@@ -103,7 +103,7 @@ export class SideBySide {
       speed,
       isSeeking,
       hasInjections: runs.injections.length > 0,
-      notice: runs.needless === null ? null : `Nothing changed: ${runs.needless.label}.`,
+      notice: runs.notice,
     };
   }
 
@@ -113,7 +113,7 @@ export class SideBySide {
   }
 
   act(action: SideBySideAction): void {
-    this.runs.needless = null;
+    this.runs.notice = null;
     this.perform(action);
     this.tickedMs = this.options.clock.now();
     this.nextFrameMs = -Infinity;
@@ -161,6 +161,7 @@ export class SideBySide {
         const step = runs.stepAt(this.wantedUs);
         runs.inject(toHostAction(action.fault, action.hosts), step);
         this.seek(runs.timeOf(step));
+        if (action.plays) this.perform({ kind: 'play' });
         return;
       }
       case 'undo':

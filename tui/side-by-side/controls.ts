@@ -209,13 +209,10 @@ export class SideBySideControls {
     const action = findAction(key);
     if (key === 'escape' || (Object.hasOwn(FAULT_KEYS, key) && hosts.length > 0)) {
       this.overlay = null;
-      if (wasPlaying) this.session.act({ kind: 'play' });
+      const chosen = marked.length > 0 ? marked : [hosts[cursor]];
       if (key !== 'escape')
-        this.session.act({
-          kind: 'whatIf',
-          fault: FAULT_KEYS[key],
-          hosts: marked.length > 0 ? marked : [hosts[cursor]],
-        });
+        this.session.act({ kind: 'whatIf', fault: FAULT_KEYS[key], hosts: chosen, plays: wasPlaying });
+      else if (wasPlaying) this.session.act({ kind: 'play' });
     } else if (action === 'up' || action === 'down') {
       this.overlay = { ...menu, cursor: (cursor + (action === 'up' ? hosts.length - 1 : 1)) % hosts.length || 0 };
     } else if (action === 'mark') {

@@ -92,3 +92,25 @@ test('a host that joins later is not offered for a fault, although the user has 
   const countHostsAt = (seconds: number) => act(goTo(seconds)) && session.listHosts().length;
   expect([25, 15].map(countHostsAt)).toEqual([6, 4]);
 });
+
+const listFaults = ({ runs }: SideBySide) =>
+  runs.injections.map(({ action, timeUs }) => [action.kind, timeUs / SECOND]);
+
+test.each([
+  ['changes nothing', { ...CRASH, fault: 'heal' }, []],
+  ['hits another host', { ...CRASH, hosts: ['east-1'] }, [['crashHost', 10]]],
+  ['anticipates the first of them', CRASH, [['crashHost', 10]]],
+] as const)('later faults stay after an earlier one that %s', (_, earlier, added) => {
+  const { act, session } = open();
+  const { notice } = act(goTo(15), CRASH, goTo(20), { ...CRASH, fault: 'restart' }, goTo(10), earlier);
+  expect(notice === null).toBe(added.length > 0);
+  expect(act(goTo(Infinity)).notice).toBeNull();
+  expect(listFaults(session)).toEqual([...added, ['crashHost', 15], ['restartHost', 20]]);
+});
+
+test('a fault at the end is refused with a note, and the clock and the other faults stay', () => {
+  const { act, session } = open();
+  const state = act(goTo(15), CRASH, goTo(Infinity), { ...CRASH, hosts: ['east-1'], plays: true });
+  expect(state).toMatchObject({ notice: expect.stringContaining('The runs are over'), board: { nowUs: 33 * SECOND } });
+  expect(listFaults(session)).toEqual([['crashHost', 15]]);
+});

@@ -138,3 +138,9 @@ test('a label that is too long keeps the part in which it differs', () => {
   const labels = { 'comparison, 100ms, 16 nodes, 1%': [], 'comparison, 100ms, 16 nodes, 5%': [] };
   expect(open(undefined, false, createExperiment(labels)).press()).toMatch(/nodes, 1% .*nodes, 5% /s);
 });
+
+test('x keeps the later faults, and says at the end that the runs are over', () => {
+  const { press } = open(undefined, false, createExperiment({ chord: [], gossip: ['system=gossip'] }));
+  press('x', 'down', 'c', '<', 'x', 'c');
+  expect(press('G', 'x', 'c')).toMatch(/At 0:10, .*west-1.*At 0:20, .*west-2.*The runs are over/s);
+});

@@ -2,6 +2,8 @@ import { useEffect, useEffectEvent, useRef } from 'react';
 
 /** A presenter's remote must still work after a click on a checkbox, a slider or a list of options. */
 const TEXT_FIELDS = 'textarea, input:not([type=checkbox], [type=radio], [type=range])';
+/** A slider uses the arrows, but not the space bar. */
+const SPACE_FIELDS = 'input:not([type=range]), textarea, select';
 /** The space bar presses these. */
 const BUTTONS = 'button, summary';
 
@@ -11,7 +13,7 @@ export function useKeys(keys: Readonly<Record<string, (() => void) | undefined>>
   const hasClicked = useRef(false);
   const onKey = useEffectEvent((event: KeyboardEvent) => {
     const { target, key, ctrlKey, metaKey, altKey } = event;
-    const fields = key.startsWith('Page') ? TEXT_FIELDS : 'input, textarea, select';
+    const fields = key.startsWith('Page') ? TEXT_FIELDS : key === ' ' ? SPACE_FIELDS : 'input, textarea, select';
     if (key === 'Tab') hasClicked.current = false;
     const users = key === ' ' && !hasClicked.current ? `${fields}, ${BUTTONS}` : fields;
     const isBusy = target instanceof Element && target.closest(users) !== null;

@@ -1,33 +1,72 @@
 /** One of several runs in the ordinary page. It asks before the way back drops a branch or a bookmark. */
-import { useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { Dialog } from '../components/dialog.tsx';
 import { Page } from '../components/page.tsx';
 import { t } from '../language/t.ts';
 import type { RemoteSession } from '../remote.ts';
 import { BackToAllRuns } from './back.ts';
 
+/** An entry in the browser's history, so that its Back leads to all runs. Each way out removes the entry. */
+function useHistoryEntry(onBack: () => void, onLeft: () => void) {
+  const status = useRef<'absent' | 'present' | 'leaving'>('absent');
+  const keep = () => {
+    if (status.current === 'absent') history.pushState(null, '');
+    status.current = 'present';
+  };
+  const leave = () => {
+    if (status.current === 'absent') onLeft();
+    if (status.current !== 'present') return;
+    status.current = 'leaving';
+    history.back();
+  };
+  const onOpen = useEffectEvent(keep);
+  const onPop = useEffectEvent(() => {
+    const next = status.current === 'leaving' ? onLeft : onBack;
+    status.current = 'absent';
+    next();
+  });
+  useEffect(() => {
+    onOpen();
+    addEventListener('popstate', onPop);
+    return () => removeEventListener('popstate', onPop);
+  }, []);
+  return { keep, leave };
+}
+
 export function OpenedRun({ session, onClose }: { readonly session: RemoteSession; readonly onClose: () => void }) {
   const [isAsking, setAsking] = useState(false);
-  const back = () => {
+  const entry = useHistoryEntry(() => back(), onClose);
+  const { leave } = entry;
+  const back = (): void => {
     const { hasEdits, hasChanges, unsaved } = session.getSnapshot();
     if (hasEdits || hasChanges || unsaved !== null) setAsking(true);
-    else onClose();
+    else leave();
+  };
+  const stay = () => {
+    setAsking(false);
+    entry.keep();
+  };
+  const save = () => {
+    session.download('exportRecording');
+    stay();
   };
   const choices = (
     <>
-      <button type="button" className="main" onClick={() => session.download('exportRecording')}>
+      <button type="button" className="main" onClick={save}>
         {t('Save a recording first')}
       </button>
-      <button type="button" onClick={onClose}>
+      <button type="button" onClick={leave}>
         {t('All runs')}
       </button>
     </>
   );
   return (
     <BackToAllRuns value={back}>
-      <Page session={session} />
+      <div className="opened-run">
+        <Page session={session} />
+      </div>
       {isAsking && (
-        <Dialog title={t('Leave this run?')} close={t('Stay here')} onClose={() => setAsking(false)} choices={choices}>
+        <Dialog title={t('Leave this run?')} close={t('Stay here')} onClose={stay} choices={choices}>
           <p>{t('You have changed this run. Your changes will be lost.')}</p>
         </Dialog>
       )}

@@ -33,7 +33,7 @@ interface PageProps {
 /** A URL that ends in `#1:30` opens the runs at that time. */
 function useRuns(workerUrl: string, run: RunData, experiment: ExperimentData) {
   const [worker, setWorker] = useState<WorkerClient | null>(null);
-  const [frame, setFrame] = useState<SideBySideFrame | null>(null);
+  const [frame, setFrame] = useState<(SideBySideFrame & { readonly of?: ExperimentData }) | null>(null);
   const [failure, setFailure] = useState<string | null>(null);
   useEffect(() => {
     const client = new WorkerClient(workerUrl);
@@ -41,7 +41,7 @@ function useRuns(workerUrl: string, run: RunData, experiment: ExperimentData) {
     // While the runs begin again, the last rows stay.
     const onFrame = (next: SideBySideFrame) => {
       client.askForNextFrame();
-      setFrame((last) => ({ ...next, board: next.board ?? last?.board ?? null }));
+      setFrame((last) => (next.board ? { ...next, of: experiment } : { ...last, ...next, board: last?.board ?? null }));
     };
     client.call({ kind: 'openSideBySide', run, experiment, cells: CELLS, atUs }, onFrame).catch((error: Error) => {
       if (!client.isTerminated) setFailure(error.message);
@@ -60,6 +60,7 @@ export function SideBySidePage({ workerUrl, run, experiments }: PageProps) {
   const [hosts, setHosts] = useState<readonly HostRow[] | null>(null);
   const { frame, failure, act, listHosts } = useRuns(workerUrl, run, experiment);
   const board = frame?.board ?? null;
+  const isLoading = frame?.of !== experiment;
   const toggle = () => act({ kind: frame?.isPlaying ? 'pause' : 'play' });
   const askWhatIf = async () => {
     act({ kind: 'pause' });
@@ -91,13 +92,14 @@ export function SideBySidePage({ workerUrl, run, experiments }: PageProps) {
     '-': () => act({ kind: 'slower' }),
     x: askWhatIf,
   };
-  useKeys(opened === null && hosts === null ? ownKeys : {});
+  useKeys(opened === null && hosts === null && !isLoading ? ownKeys : {});
   useUnloadWarning(frame?.hasInjections === true);
   if (opened !== null) return <OpenedRun session={opened} onClose={back} />;
   if (failure !== null) return <pre className="failure">{failure}</pre>;
-  if (frame === null || board === null) return <p className="waiting">{t('Running …')}</p>;
+  const waiting = <p className="waiting">{t('Running …')}</p>;
+  if (frame === null || board === null) return waiting;
   return (
-    <div className="side-by-side" aria-busy={frame.isSeeking} data-time={board.nowUs}>
+    <div className="side-by-side" aria-busy={frame.isSeeking || isLoading} data-time={board.nowUs}>
       <header>
         <HomeLink />
         <span className="system">{t(board.title)}</span>
@@ -122,10 +124,8 @@ export function SideBySidePage({ workerUrl, run, experiments }: PageProps) {
         <FullScreenButton />
         <ThemeButton />
       </header>
-      <main>
-        <BoardView board={board} onOpen={open} />
-      </main>
-      <footer>
+      <main>{isLoading ? waiting : <BoardView board={board} onOpen={open} />}</main>
+      <footer inert={isLoading}>
         <button type="button" onClick={toggle}>
           {frame.isPlaying ? t('Pause') : t('Play')}
         </button>
@@ -139,13 +139,15 @@ export function SideBySidePage({ workerUrl, run, experiments }: PageProps) {
           value={board.nowUs}
           onChange={({ target }) => act({ kind: 'goTo', timeUs: target.valueAsNumber })}
         />
-        <button type="button" className="square" aria-label={t('Slower')} onClick={ownKeys['-']}>
-          −
-        </button>
-        <span>{speedText(frame.speed)}</span>
-        <button type="button" className="square" aria-label={t('Faster')} onClick={ownKeys['+']}>
-          +
-        </button>
+        <span className="speed">
+          <button type="button" className="square" aria-label={t('Slower')} onClick={ownKeys['-']}>
+            −
+          </button>
+          {speedText(frame.speed)}
+          <button type="button" className="square" aria-label={t('Faster')} onClick={ownKeys['+']}>
+            +
+          </button>
+        </span>
         <button type="button" onClick={askWhatIf}>
           {t('What if …')}
         </button>
@@ -163,8 +165,7 @@ export function SideBySidePage({ workerUrl, run, experiments }: PageProps) {
           onClose={() => setHosts(null)}
           onChoose={(fault, chosen) => {
             setHosts(null);
-            act({ kind: 'play' });
-            act({ kind: 'whatIf', fault, hosts: chosen });
+            act({ kind: 'whatIf', fault, hosts: chosen, plays: true });
           }}
         />
       )}
