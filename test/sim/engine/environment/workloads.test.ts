@@ -232,6 +232,14 @@ test('an arrival without a possible operation is skipped, and does not count for
   });
 });
 
+test('a request goes to a random one of the clients who can make it, and counts once', () => {
+  const system = asking(({ issuer }) => (issuer < 2 ? 'key 1' : null));
+  const { history, skipped } = run({ arrivals: rate(10), count: 200 }, { nodes: 12 }, system);
+  const counts = [0, 1].map((address) => history.filter(({ issuer }) => issuer === address).length);
+  expect([counts[0] + counts[1], history.length, skipped]).toEqual([200, 200, {}]);
+  expect(Math.min(...counts)).toBeGreaterThan(75);
+});
+
 const eachUs = { operation: 'do', arrivals: { kind: 'every', us: 1 }, arguments: { outcome: 'done' } } as const;
 
 const withDo = (changes: object) => ({ operations: { do: { ...scripted.operations.do, ...changes } } });
