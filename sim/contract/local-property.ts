@@ -1,4 +1,5 @@
 /** The ready-made property of each process and of those that it reads. */
+import { bindPartsToCheck } from './check-owner.ts';
 import { findFailing } from './local-check.ts';
 import { describeProblem, type Problem } from './problem.ts';
 import type { Property } from './property.ts';
@@ -28,7 +29,7 @@ export function localProperty<P extends ProtocolTypes>(
     fails: (address, world) => world.alive(address) && findViolation(world.process(address), world) !== null,
     ...(touchedBy && { touchedBy }),
   };
-  return {
+  return bindPartsToCheck<Property<P>>({
     description,
     ...(touchedBy && { touchedBy }),
     check(world) {
@@ -36,5 +37,5 @@ export function localProperty<P extends ProtocolTypes>(
       const found = address === undefined ? null : findViolation(world.process(address), world);
       return world.noteFinding ? world.noteFinding(problemOf, found) : found;
     },
-  };
+  });
 }

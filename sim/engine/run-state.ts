@@ -91,8 +91,6 @@ export class RunState<P extends ProtocolTypes> {
 
   /** Grows when the judge's state may have changed, even in place. */
   judgeChanges = 0;
-  /** Grows when a process is added, starts, stops or is removed. */
-  memberChanges = 0;
   /** Grows with each request of the script or of a workload with `count`. */
   workloadChanges = 0;
 

@@ -52,7 +52,7 @@ export class LocalChecks<P extends ProtocolTypes> extends EnginePart<P> {
 
   private catchUp(): void {
     const { stepped, seen, engine } = this;
-    if (this.isDisturbed || this.memberChanges !== engine.memberChanges || seen.length === 0) this.compareAll();
+    if (this.isDisturbed || this.memberChanges !== engine.table.changes || seen.length === 0) this.compareAll();
     while (stepped.size > 0) {
       const address = stepped.lowest;
       stepped.delete(address);
@@ -64,7 +64,7 @@ export class LocalChecks<P extends ProtocolTypes> extends EnginePart<P> {
     const { seen, tables, engine } = this;
     const { size } = engine.world;
     this.isDisturbed = false;
-    this.memberChanges = engine.memberChanges;
+    this.memberChanges = engine.table.changes;
     // A restore has removed processes.
     if (size < seen.length) {
       tables.clear();

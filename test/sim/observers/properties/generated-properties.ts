@@ -1,6 +1,7 @@
 /** Properties that read anything in any order, for variants of `randomSystem`. */
 import * as fc from 'fast-check';
 import { hashText } from '../../../../sim/base/hash.ts';
+import { copyView } from '../../../../sim/contract/copy-view.ts';
 import type { Machine, System, World } from '../../../../sim/index.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: the shape depends on the style
@@ -8,6 +9,8 @@ type Data = any;
 type Read = (world: World, address: number, judged: Data) => unknown;
 
 const state = (world: World, address: number): Data => world.process(address).state;
+
+export const PUBLIC_FIELDS = Object.keys(copyView({} as never));
 
 const READS: Readonly<Record<string, Read>> = {
   'a number': (world, address) => state(world, address).heard,
@@ -21,8 +24,7 @@ const READS: Readonly<Record<string, Read>> = {
   'the names of the fields': (world, address) => [state(world, address).boots, Reflect.ownKeys(state(world, address))],
   'a whole state': state,
   'a state by name': (world, address) => (world.named(world.process(address).name) as Data).state.asked,
-  'the status': (world, address) => world.process(address).status,
-  'the incarnation': (world, address) => [world.process(address).incarnation, world.process(address).boot],
+  ...Object.fromEntries(PUBLIC_FIELDS.map((field): [string, Read] => [field, (world, at) => world.process(at)[field]])),
   'the size': (world) => world.size,
   alive: (world, address) => world.alive(address),
   reachable: (world, address) => world.reachable(0, address),

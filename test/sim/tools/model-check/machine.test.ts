@@ -107,6 +107,7 @@ test('a new process is down and has nothing until it starts', () => {
   const address = draft.spawn({ role: 'stub', name: null, host: null, boot: 'new' });
   expect(draft.state.processes[address]).toEqual({
     ...{ address: 2, name: 'stub-2', role: 'stub', host: 'stub-2', boot: 'new', status: 'down' },
+    ...{ startedAtUs: 0, stoppedAtUs: null, isLeaving: false },
     ...{ incarnation: 0, state: null, durable: null, timers: [], countdowns: [], fired: {}, requestCount: 0 },
   });
 });
@@ -118,19 +119,6 @@ test('a process that comes back while it is up ends first', () => {
   expect(draft.state.processes[1]).toMatchObject({ status: 'gone', boot: 'again', timers: [] });
 });
 
-test('the judge sees nothing before it begins, and everything after', () => {
-  const {
-    model,
-    starts: [start],
-  } = modelWith();
-  const draft = new StateBuilder(start, model, new ScriptedRandom([]), false);
-  tell(draft, 'note early');
-  expect(draft.state.judged).toBe(start.judged);
-  draft.begin();
-  tell(draft, 'note late');
-  expect(draft.state.judged).toEqual(['init 2', expect.stringContaining('late')]);
-});
-
 test('timers are in order of kind, then of number, whichever of two comes first', () => {
   const timers = ['a2', 'a3', 'b1'].map(([kind, id]) => ({ timer: { kind }, id: Number(id) }));
   expect(timers.map((one) => timers.map((other) => Math.sign(compareTimers(one, other))))).toEqual([
@@ -138,4 +126,30 @@ test('timers are in order of kind, then of number, whichever of two comes first'
     [1, 0, -1],
     [1, 1, 0],
   ]);
+});
+
+test('the judge sees the effects of the starts at time 0', () => {
+  const start = (boot, saved, ctx) => ctx.note({ kind: 'hello' }) ?? stub.machine.start(boot, saved, ctx);
+  const judge = {
+    ...stubs.judge,
+    init: () => [],
+    observe: (seen, { kind, address }) => [...seen, `${kind} ${address}`],
+    observeEffect: (seen, address, { kind }) => (kind === 'note' ? [...seen, `${kind} ${address}`] : seen),
+  };
+  expect(draftWith({ ...withMachine({ start }), judge }).state.judged).toEqual([
+    'note 0',
+    'noted 0',
+    'note 1',
+    'noted 1',
+  ]);
+});
+
+test('a process has the public fields that it has in a run', () => {
+  const draft = draftWith(withMachine({ handle: (state) => state }));
+  draft.askToLeave(1);
+  expect(draft.world.process(1)).toMatchObject({ status: 'up', isLeaving: true, isSaving: false, stoppedAtUs: null });
+  draft.crash(1, true);
+  expect(draft.world.process(1)).toMatchObject({ status: 'down', stoppedAtUs: 0 });
+  draft.start(1);
+  expect(draft.world.process(1)).toMatchObject({ status: 'up', isLeaving: false, incarnation: 2, stoppedAtUs: 0 });
 });
