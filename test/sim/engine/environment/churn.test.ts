@@ -233,6 +233,15 @@ describe('a replacement', () => {
     expect(up[1].state).toEqual({ boot });
   });
 
+  test('has the default settings of its role', () => {
+    const schemas = { server: settings({}), client: settings({ cart: z.string().default('empty') }) };
+    const { nodes } = runShop(
+      { participants: schemas },
+      { participants: { s: {}, c: { role: 'client', cart: 'full' } } },
+    );
+    expect(nodes.at(-1)).toMatchObject({ role: 'client', state: { boot: { cart: 'empty' } } });
+  });
+
   // The addresses 3 and 6 replace s, 4 and 7 replace c, and 5 and 8 replace d.
   test.each([
     ['c', [7]],
