@@ -9,6 +9,7 @@ import type { Input } from '../../contract/input.ts';
 import type { Machine } from '../../contract/machine.ts';
 import type { ProtocolTypes, RequestId } from '../../contract/protocol-types.ts';
 import { SetupError } from '../../contract/setup-error.ts';
+import { throwAtDroppedWrite } from '../../engine/processes/dropped-writes.ts';
 import { deepFreeze, freezeAndCheck, isImmutable } from '../../engine/processes/freeze.ts';
 import type { Random } from '../../random/random.ts';
 import type { Plan } from '../../scenario/plan.ts';
@@ -57,6 +58,13 @@ function runHandler(
   ctx.inspector = inspector;
   let state: unknown;
   try {
+    if (warningLog?.hasSloppyCode && machine.code === undefined)
+      throwAtDroppedWrite((watch) => {
+        const same = new ScriptedRandom(random instanceof ScriptedRandom ? random.remaining : []);
+        const other = new StepContext({ self, nowUs, config: watch(plan.config), random: same });
+        if (input === null) return machine.start(watch(boot), watch(durable), other);
+        return machine.handle(watch(process.state), watch(input), other);
+      });
     state = input === null ? machine.start(boot, durable, ctx) : machine.handle(process.state, input, ctx);
   } catch (error) {
     if (error instanceof SetupError || error instanceof ContractViolationError) throw error;

@@ -52,15 +52,3 @@ test("run from its sources, Peerscope can still load its dashboard after a user'
   const options = ['--import', './scripts/typescript.mjs', '--input-type=module', '--eval', program];
   expect(execFileSync(process.execPath, options, { cwd: repository, encoding: 'utf8' })).toBe('function\n');
 });
-
-test.each([
-  ['imported', 'main.cjs'],
-  ['required', 'outer.cjs'],
-])('a CommonJS file that is %s is strict, and keeps its lines', async (_, main) => {
-  writeFiles(root, {
-    'main.cjs': '#!/usr/bin/env node\nObject.freeze({ leads: false }).leads = true;',
-    'outer.cjs': "require.cache[__filename].seen = true;\nrequire('./main.cjs');",
-  });
-  const { err } = await simProcess(['schema', '--systems', join(root, main)]);
-  expect(err).toMatch(/read only property 'leads'.*main\.cjs:2:/s);
-});

@@ -1,10 +1,22 @@
 /** The engine skips checks. It must still report what a check after every event would find. */
+import { createRequire } from 'node:module';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { raft } from '../../../../docs/examples/famous/raft/raft.ts';
+import { kademlia } from '../../../../docs/examples/kademlia/kademlia.ts';
+import { register } from '../../../../docs/examples/register.ts';
+import * as protocol from '../../../../lib/protocol.ts';
+import { simulate } from '../../../../lib/test.ts';
 import { systems } from '../../../../protocols/registry.ts';
+import { hashText } from '../../../../sim/base/hash.ts';
+import { copyView } from '../../../../sim/contract/copy-view.ts';
+import { guardForPlan } from '../../../../sim/contract/planned-code.ts';
 import { checkProperty } from '../../../../sim/contract/violation.ts';
 import { type Plan, Simulation, type System, type World } from '../../../../sim/index.ts';
+import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
+import { writeFiles } from '../../../support/cli/outside.ts';
 import { anyParts, randomPlan } from '../../../support/engine/random-plans.ts';
 import {
   at,
@@ -19,7 +31,7 @@ import {
 import { remark } from '../../../support/engine/scripted-system.ts';
 import { isFull } from '../../../support/long.ts';
 import { planFrom } from '../../../support/protocols/scenarios.ts';
-import { anyProperty, type Style, withStyle } from './generated-properties.ts';
+import { anyProperty, PUBLIC_FIELDS, type Style, withStyle } from './generated-properties.ts';
 
 /** The plan with these properties, all of them checked after each event. */
 function watchingAll(plan: Plan, system: System): Plan {
@@ -111,6 +123,96 @@ describe('the engine reports the violations that a check after every event finds
       );
     },
   );
+});
+
+describe('a run with all shortcuts has the states and verdicts of a plain run', () => {
+  const folder = temporaryFolder();
+  const viewsOf = ({ world }: Simulation) => Array.from({ length: world.size }, (_, at) => copyView(world.process(at)));
+
+  /**
+   * The plain run freezes nothing and watches nothing: this function calls each check after each event.
+   * The two may differ only from a mutation on, and then the other run must report it.
+   */
+  function compareWithPlainRun(makePlan: () => Plan, events: number): Simulation {
+    const plan = makePlan();
+    const run = new Simulation(watchingAll(plan, plan.system));
+    const plain = new Simulation({ ...makePlan(), strict: false, expect: [] });
+    const readsTime = new Set<string>();
+    for (let left = events; left > 0 && run.step() && run.contractViolation?.rule !== 'no mutation'; left--) {
+      plain.step();
+      expect(run.contractViolation).toBeNull();
+      if (!isDeepStrictEqual([viewsOf(run), run.judged], [viewsOf(plain), plain.judged]))
+        expect([viewsOf(run), run.judged]).toEqual([viewsOf(plain), plain.judged]);
+      for (const { name, holds } of run.monitors) {
+        const world = noticingTime(plain.world, () => readsTime.add(name));
+        const found = checkProperty(plain.plan.system.properties[name], world, plain.judged);
+        if (!readsTime.has(name) && !found?.gaveUp && holds !== (found === null))
+          expect.fail(`"${name}" after event ${run.events}: ${found?.message ?? 'holds'}, but the engine differs`);
+      }
+    }
+    return run;
+  }
+
+  const FAULTS = `network: { latency: { exponential: 30ms }, loss: 5% }, faults: [
+    { at: 0, disk: { nodes: any 2, latency: 40ms } },
+    { rate: 0.5/s, crash: { nodes: any, restart: after 1s } },
+    { rate: 0.3/s, pause: { nodes: any, for: 1s } },
+    { at: 3s, leave: any } ]`;
+
+  /** One check for each public field and each of two values, as a copy of a property that has a `touchedBy`. */
+  function withFieldChecks(system: System): System {
+    const { old } = guardForPlan({ ...system, properties: { old: UNTOUCHED } }).properties;
+    const added = PUBLIC_FIELDS.flatMap((field) =>
+      [0, 1].map((bit) => {
+        const read = (world: World) => Array.from({ length: world.size }, (_, at) => world.process(at)[field]);
+        return [`${field} ${bit}`, { ...old, check: (world) => hashText(JSON.stringify(read(world))) % 2 === bit }];
+      }),
+    );
+    return guardForPlan({ ...system, properties: { ...system.properties, ...Object.fromEntries(added) } });
+  }
+  const UNTOUCHED = { description: '', check: () => null, touchedBy: () => false };
+
+  test.each([...systems.values(), raft, register, kademlia].map((each) => [each.name, each as System] as const))(
+    'in %s, also with checks of each public field',
+    async (_, given) => {
+      const system = withFieldChecks(given);
+      const operations = Object.keys(system.operations).filter((name) => !system.operations[name].step);
+      const workload = operations.map((name) => `${name}: { rate: 2/s }`).join(', ');
+      const config = system.name === 'gossip' ? ', config: { pushSum: { every: 1s } }' : '';
+      await fc.assert(
+        fc.property(fc.nat(), (seed) => {
+          const text = `seed: ${seed}, duration: 1m, nodes: 5${config}, workload: [ ${workload} ], ${FAULTS}`;
+          expect(compareWithPlainRun(() => planFrom(system, text), 250).contractViolation).toBeNull();
+        }),
+        { numRuns: isFull ? 8 : 1 },
+      );
+    },
+  );
+
+  test('in a system that calls a package which is not strict, and that may change a state', async () => {
+    writeFiles(folder, {
+      'node_modules/helper/index.js': 'exports.set = function (object, key, value) { object[key] = value; };',
+      'system.cjs': `'use strict';
+        const { set } = require('helper');
+        exports.define = ({ defineSystem, defineMachine }, mutatesAt) => defineSystem({ name: 'sloppy', roles: { peer: defineMachine({
+          start: (_boot, _saved, ctx) => ctx.setTimer({ kind: 'tick' }, 1000) ?? { ticks: 0, vote: { for: 0 } },
+          onTimer({ ticks, vote }, { timer }, ctx) {
+            const next = ticks === mutatesAt ? vote : { ...vote };
+            set(next, 'for', 1 + ctx.random.int(1e6));
+            ctx.setTimer(timer, 1000);
+            return { ticks: ticks + 1, vote: next };
+          } }) } });`,
+    });
+    const { define } = createRequire(import.meta.url)(join(folder, 'system.cjs'));
+    await fc.assert(
+      fc.property(fc.nat(100), (mutatesAt) => {
+        const makePlan = () => simulate(define(protocol, mutatesAt), { nodes: 2 }).simulation.plan;
+        const { contractViolation } = compareWithPlainRun(makePlan, 100);
+        expect(contractViolation?.rule).toBe(mutatesAt < 50 ? 'no mutation' : undefined);
+      }),
+      { numRuns: 10 },
+    );
+  });
 });
 
 describe('a check', () => {
