@@ -1,10 +1,11 @@
 /** What two runs have come to at one time, and the rows in which they differ. */
+import { sumOf } from '../../sim/base/collections.ts';
 import { formatValue } from '../../sim/base/format.ts';
 import { findMetric } from '../../sim/contract/metric-table.ts';
 import type { Plan, Simulation } from '../../sim/index.ts';
 import { evaluateExpectations } from '../../sim/report/expectations/assess.ts';
 import { listIncidents } from '../../sim/report/incidents.ts';
-import type { MeasureReport } from '../../sim/report/metrics/operations.ts';
+import type { MeasureReport, OperationsReport } from '../../sim/report/metrics/operations.ts';
 import { collectStatistics, type RunStatistics } from '../../sim/report/metrics/statistics.ts';
 import { measureMetric } from '../../sim/report/metrics/value.ts';
 import { listRequestRows, sumRequests } from '../../sim/report/requests.ts';
@@ -72,12 +73,21 @@ export function readOutcome(simulation: Simulation) {
     lastDisturbanceUs,
     incidents: listIncidents(simulation).incidents,
     requests: sumRequests(requests),
+    meanLatencyUs: findMeanLatencyUs(operations),
+    sent: simulation.counters.sent,
     expectations,
     violation: contractViolation?.rule ?? null,
     named: new Map(plan.measure?.metrics?.map((query) => readNamed(query, simulation, statistics))),
     verdicts: new Map<string, Reading>(counts),
     others: new Map(others),
   };
+}
+
+/** Of the correct results: a quick failure is no gain. */
+function findMeanLatencyUs(operations: readonly OperationsReport[]): number | null {
+  const latencies = operations.flatMap(({ correctLatency }) => correctLatency ?? []);
+  const count = sumOf(latencies, (each) => each.count);
+  return count === 0 ? null : sumOf(latencies, (each) => each.count * each.mean) / count;
 }
 
 /** Without it, `retries 8` would read as a count. */

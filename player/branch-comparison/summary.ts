@@ -8,6 +8,7 @@ import { nameIncident, summarizeRepair } from '../../sim/report/incident-text.ts
 import type { Incident } from '../../sim/report/incidents.ts';
 import { formatCounts, formatHarm } from '../../sim/report/requests.ts';
 import { type Timeline, timelineText } from '../timeline/timeline.ts';
+import { describeFaultDifference } from './faults.ts';
 import type { Outcome, OutcomeDifference } from './outcomes.ts';
 
 export interface Sentence {
@@ -22,6 +23,8 @@ interface Compared {
   readonly rows: OutcomeDifference;
   /** What draws other random numbers in each run. */
   readonly chance: readonly string[];
+  /** For runs of different scenarios: when faults that both should have begin to differ. */
+  readonly faultsDifferUs: number | null;
   readonly plan: Plan;
 }
 
@@ -30,11 +33,12 @@ const SENTENCES = 4;
 export const formatTime = (us: number) => (us < 1000 ? '0s' : formatDuration(us - (us % 1000)));
 
 export function summarize(compared: Compared): readonly Sentence[] {
-  const { outcomes, rows, chance } = compared;
+  const { outcomes, rows, chance, faultsDifferUs } = compared;
   const sentences = [...describeVerdicts(compared), ...describeFaults(compared), ...describeRequests(compared)];
   if (sentences.length < SENTENCES) sentences.push(...describeMetric(compared));
   const untilUs = Math.min(...outcomes.map(({ nowUs }) => nowUs));
   if (rows.isPartial) sentences.push(warn(`This covers only the time until ${formatTime(untilUs)}.`));
+  if (faultsDifferUs !== null) sentences.push(warn(describeFaultDifference(faultsDifferUs)));
   if (chance.length > 0) sentences.push(warn(`Some differences may be due to chance (random ${chance.join(', ')}).`));
   return sentences;
 }

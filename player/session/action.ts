@@ -54,6 +54,10 @@ export type SessionAction =
   // Branches
   /** Injects an action now. On the trunk this starts a branch. */
   | { readonly kind: 'whatIf'; readonly action: Action }
+  /** Starts a branch without one of the faults so far, at the same time. `fault` is its text. */
+  | { readonly kind: 'withoutFault'; readonly fault: string }
+  /** The same with other settings, as the user has typed them: `fanout=4 network.loss=5%`. */
+  | { readonly kind: 'withSettings'; readonly settings: string }
   /** Injects what the user did in another run of the scenario, each at its time. Its notice outlasts the actions `after` it. */
   | {
       readonly kind: 'repeat';
@@ -73,7 +77,7 @@ export type SessionAction =
     }
   /** `timeline` is an id: 0 is the trunk. */
   | { readonly kind: 'switchTo'; readonly timeline: number }
-  /** Compares the current timeline with another one; with its parent if the id is its own. */
+  /** Compares the current timeline with another one; with the run that it branched from if the id is its own. */
   | { readonly kind: 'compare'; readonly timeline: number }
   /** Closes the alert, and so ends a comparison in progress. Any other action does that too. */
   | { readonly kind: 'closeAlert' }

@@ -64,7 +64,10 @@ export type RecordingEvent =
   | { readonly kind: 'not written'; readonly why: string };
 
 export interface RecordingSessionOptions {
+  /** That of the trunk. */
   readonly plan: Plan;
+  /** That of the main branch of the recording that is played, if it differs. */
+  readonly mainPlan?: Plan;
   readonly player: Player;
   readonly clock: Clock;
   /** Leave this out if recordings have only the current timeline, and are no lectures. */
@@ -99,13 +102,15 @@ export class RecordingSession {
 
   /** @throws Error if the file of `files.record` cannot be written. */
   constructor(files: RecordingFiles, options: RecordingSessionOptions) {
-    const { player, plan, opening, bookmarks } = options;
+    const { player, plan, mainPlan = plan, opening, bookmarks } = options;
     this.files = files;
     this.options = options;
     const { replay, origin } = files;
     const played = replay?.lesson === null && isLecture(replay.recording) ? replay.recording.lecture : undefined;
-    const branches = replay === null ? [] : (played ? listParts : listBranches)(replay.recording, plan);
-    this.parts = addParts(player, played ? branches : branches.filter(({ isMain }) => isMain));
+    const branches = replay === null ? [] : (played ? listParts : listBranches)(replay.recording, mainPlan);
+    // Outside a lecture, the scenario of the main branch is that of the trunk.
+    const main = branches.flatMap(({ changes: _, ...branch }) => (branch.isMain ? branch : []));
+    this.parts = addParts(player, played ? branches : main);
     this.timeline = this.parts.find(({ isMain }) => isMain)?.timeline ?? null;
     this.lecture = played ? new Lecture(player, this.parts, played) : null;
     // A recording stores the outputs of hosted code for one run.
@@ -113,7 +118,7 @@ export class RecordingSession {
     const findEnd = (timeline: Timeline) => this.findEnd(timeline);
     this.keepsBranches = keepsBranches;
     this.lectureRecorder = opening
-      ? new LectureRecorder({ player, plan, origin, opening, keepsBranches, bookmarks, findEnd })
+      ? new LectureRecorder({ player, origin, opening, keepsBranches, bookmarks, findEnd })
       : null;
     if (files.record !== null) this.writer = this.openWriter(files.record, true);
   }
@@ -128,7 +133,7 @@ export class RecordingSession {
     return this.writer?.path ?? null;
   }
 
-  /** The origin of the current timeline, which may outlast the scenario. */
+  /** The origin of the current timeline, which may change the scenario, or outlast it. */
   get origin(): RecordingOrigin {
     const { origin } = this.files;
     return { ...origin, overrides: overridesFor(this.options.player.timeline, origin.overrides) };
@@ -136,7 +141,7 @@ export class RecordingSession {
 
   private get plan(): Plan {
     const { plan, player } = this.options;
-    return withCoolDown(plan, player.simulation.plan.coolDownUs ?? 0);
+    return withCoolDown(player.timeline.edited?.plan ?? plan, player.simulation.plan.coolDownUs ?? 0);
   }
 
   /** The bookmarks of the recording that is played, in order. */

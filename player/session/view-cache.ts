@@ -7,8 +7,8 @@
  * on more of the session, add an input: `build` gets no other access to it.
  */
 
-import { isShallowEqual } from '../../sim/base/collections.ts';
-import type { Address, OperationRecord } from '../../sim/index.ts';
+import { isShallowEqual, memoize } from '../../sim/base/collections.ts';
+import type { Address, OperationRecord, Simulation } from '../../sim/index.ts';
 import { tellStory } from '../headline/headline.ts';
 import { Panes } from '../headline/panes.ts';
 import { chooseByTurn, chooseRequest } from '../headline/side-request.ts';
@@ -29,7 +29,7 @@ import type { ExplanationView } from '../why/explainer.ts';
 import { plainText } from '../wording/rich-text.ts';
 import { canProlong } from './branch-end.ts';
 import type { SessionContext } from './context.ts';
-import { isDemonstration } from './options.ts';
+import { explainNoEdits, isDemonstration } from './options.ts';
 
 interface ViewInputs {
   readonly statistics: Statistics;
@@ -71,13 +71,15 @@ const MAX_SPEED_FOR_HISTORY = 20;
 export class ViewCache {
   private readonly context: SessionContext;
   private readonly statistics: StatisticsCache;
-  private readonly panes: Panes;
+  /** Each scenario has its own. */
+  private readonly findPanes = memoize((_: Simulation) => new Panes(this.context.player, this.context.texts));
   private cached: { readonly version: RunVersion; readonly inputs: ViewInputs; readonly view: ViewModel } | null = null;
 
   constructor(context: SessionContext, statistics: StatisticsCache) {
     this.context = context;
     this.statistics = statistics;
-    this.panes = new Panes(context.player, context.texts);
+    // Panes are made at the start of their run.
+    this.findPanes(context.player.simulation);
   }
 
   read(lesson: LessonProgress | null): ViewModel {
@@ -139,11 +141,12 @@ export class ViewCache {
   }
 
   private preparePanes(): Panes | null {
-    const { options, isDetailed, driver } = this.context;
+    const { options, isDetailed, driver, player } = this.context;
+    const panes = this.findPanes(player.simulation);
     const isWanted = !isDetailed && !isDemonstration(options);
-    const hasPanes = isWanted && options.hasRoomForPanes?.() === true && this.panes.isLargeRing;
-    this.panes.history.isOn = hasPanes && !isFasterThan(MAX_SPEED_FOR_HISTORY, driver.pace);
-    return hasPanes ? this.panes : null;
+    const hasPanes = isWanted && options.hasRoomForPanes?.() === true && panes.isLargeRing;
+    panes.history.isOn = hasPanes && !isFasterThan(MAX_SPEED_FOR_HISTORY, driver.pace);
+    return hasPanes ? panes : null;
   }
 
   /** The request of this moment. The follower turns to it, so that keys act on the request that is drawn. */
@@ -198,6 +201,7 @@ function build(sources: Sources, inputs: ViewInputs): ViewModel {
     isDemonstration: isDemonstration(options),
     isMoving: isBusy,
     canProlong: canProlong({ player, options }),
+    noEdits: explainNoEdits(options),
     held: follower.heldText(texts),
     listedUpTo: heldAt ?? simulation.events,
     explained: explanation?.processes ?? null,

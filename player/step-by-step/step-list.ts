@@ -4,7 +4,7 @@
  */
 
 import { isShallowEqual } from '../../sim/base/collections.ts';
-import type { Address, OperationId } from '../../sim/index.ts';
+import type { Address, OperationId, Plan } from '../../sim/index.ts';
 import type { IsTimeUp } from '../clock.ts';
 import { type Player, readMoment } from '../time-travel/player.ts';
 import { compareMoments } from '../timeline/timeline.ts';
@@ -26,7 +26,7 @@ interface Scan {
   readonly scout: Scout;
   readonly narrator: Narrator;
   /** What the steps depend on. */
-  readonly inputs: { readonly selected: Address | null };
+  readonly inputs: { readonly plan: Plan; readonly selected: Address | null };
   readonly firstEvent: number;
   /** All steps up to this time are known. */
   knownUs: number;
@@ -139,7 +139,7 @@ export class StepList {
     const { player, scan, preferred, earliest } = this;
     const { injections } = player.timeline;
     const { events } = player.simulation;
-    const inputs = { injections, preferred, selected: this.getSelected() };
+    const inputs = { plan: player.log.plan, injections, preferred, selected: this.getSelected() };
     if (scan !== null && isShallowEqual(inputs, scan.inputs) && scan.firstEvent <= events) {
       const lastEvent = Math.max(scan.firstEvent, scan.scout.player.simulation.events);
       if (lastEvent >= earliest) return scan;
@@ -149,7 +149,7 @@ export class StepList {
 
   private startScan(firstEvent: number, inputs: Scan['inputs']): Scan {
     const { timeline, log } = this.player;
-    const scout = this.scan?.scout ?? new Scout(log.plan);
+    const scout = this.scan?.inputs.plan === log.plan ? this.scan.scout : new Scout(log.plan);
     const past = timeline.injections.filter(({ afterEvent }) => afterEvent < firstEvent);
     scout.goTo(timeline.injections, { event: firstEvent, injections: past.length, timeUs: 0 });
     const narrator = new Narrator(scout.player.simulation, this.preferred);

@@ -1,7 +1,7 @@
 /** Adds timelines, extends them and deletes them. A `Runner` executes one, and a `Seeker` moves among them. */
 import type { Action, Plan } from '../../sim/index.ts';
 import { explainRecordedOnly } from '../../sim/recording/outputs.ts';
-import { type Injection, type Moment, type Timeline, TRUNK } from '../timeline/timeline.ts';
+import { type EditedScenario, type Injection, type Moment, type Timeline, TRUNK } from '../timeline/timeline.ts';
 import { positionOf } from './checkpoints.ts';
 import type { InjectionResult } from './runner.ts';
 import { Seeker } from './seeker.ts';
@@ -23,6 +23,15 @@ export class Player extends Seeker {
       // If the injection was undone, the run has its old end again.
       if (finished && this.timeline === timeline) this.forward(atUs);
     }
+  }
+
+  /**
+   * Starts a branch with another scenario and no injections, and goes to its start.
+   * @throws StartupError
+   */
+  fork({ id: parent, coolDownUs }: Timeline, edited: EditedScenario): void {
+    const id = this.tree.nextId;
+    this.addAtStart({ id, name: `branch ${id}`, parent, injections: [], edited, coolDownUs });
   }
 
   /** If this is the current timeline, the caller must seek another one. */
@@ -59,16 +68,21 @@ export class Player extends Seeker {
   addRecording(
     name: string,
     injections: readonly Injection[],
-    part?: Pick<Timeline, 'parent' | 'coolDownUs'>,
+    part?: Pick<Timeline, 'parent' | 'coolDownUs' | 'edited'>,
   ): Timeline {
     const timeline: Timeline = { id: this.tree.nextId, name, parent: TRUNK.id, injections, ...part };
     this.hasParts ||= part !== undefined;
     this.recorded.add(timeline);
-    this.tree.add(timeline, this.log.markers.upTo(positionOf(this.origin)), this.simulation);
+    this.addAtStart(timeline);
+    return timeline;
+  }
+
+  private addAtStart(timeline: Timeline): void {
+    const { markers, origin, simulation } = this.findRun(timeline);
+    this.tree.add(timeline, markers.upTo(positionOf(origin)), simulation);
     this.switchTo(timeline);
     this.finishSeek();
     this.recordProgress();
-    return timeline;
   }
 }
 

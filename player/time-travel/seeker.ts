@@ -122,7 +122,7 @@ export class Seeker extends Runner {
         : null;
     const now = this.position;
     const shared = earlier(lastCommonPosition(this.timeline, target.timeline), now);
-    const isOtherPart = target.timeline !== this.timeline && this.hasParts;
+    const isOtherPart = target.timeline !== this.timeline && (this.hasParts || shared.event < 0);
     if (isOtherPart) this.tree.inherit(target.timeline);
     this.setTimeline(target.timeline);
     this.target = target;

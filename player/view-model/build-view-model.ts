@@ -15,6 +15,7 @@ import {
   type PlacedBookmark,
 } from '../timeline/bookmarks.ts';
 import { findLastEvent, isLostInTransit, type LogEntry } from '../timeline/log-entry.ts';
+import { listEdits } from '../wording/differences.ts';
 import { clipSentence, plainText } from '../wording/rich-text.ts';
 import type { Texts } from '../wording/texts.ts';
 import { listExpectationStatuses } from './expectations.ts';
@@ -23,13 +24,14 @@ import { collectGauges, hasCurrentValues } from './gauges.ts';
 import { listOperations, Suggestions } from './operation-suggestions.ts';
 import { describePeer, listPeers, listRestartable } from './peers.ts';
 import { describeQueue } from './queue.ts';
+import { listPastFaults, listSettings } from './scenario-edits.ts';
 import type { Statistics } from './statistics.ts';
 
 import type { Flight, Loss, ProcessDetails, ViewModel } from './view-model.ts';
 
 export interface Focus
   extends Omit<SceneOptions, 'answers' | 'isHeld' | 'violation' | 'lastStep'>,
-    Pick<ViewModel, 'held' | 'isOwn' | 'canProlong' | 'isDemonstration' | 'isDetailed' | 'hasStep'> {
+    Pick<ViewModel, 'held' | 'isOwn' | 'canProlong' | 'isDemonstration' | 'isDetailed' | 'hasStep' | 'noEdits'> {
   readonly hasPriority?: boolean;
   /** Losses are shown for this long, in virtual time. */
   readonly lossesForUs: number;
@@ -86,6 +88,7 @@ export function buildViewModel(
       system: plan.system.name,
       variant: plan.variant,
       seed: plan.seed,
+      edits: listEdits(timeline, player.plan),
       durationUs: player.limitUs,
       measuredFromUs: plan.measureFromUs,
       measuredUntilUs: plan.measure?.untilUs,
@@ -109,6 +112,7 @@ export function buildViewModel(
     timelines: player.timelines.map((each) => ({
       timeline: each,
       parent: player.timelines.find(({ id }) => id === each.parent)?.name ?? null,
+      edits: listEdits(each, player.plan),
       frontier: player.frontierOf(each),
       isCurrent: each === timeline,
       bookmarks: placed.flatMap((own) => (own.timeline.id === each.id ? describe(own.marker) : [])),
@@ -154,6 +158,11 @@ export function buildViewModel(
     texts,
     listRestartable: () => listRestartable(peers, simulation, chapters),
     isHostDown: ({ address }) => address < world.size && !world.reachable(address, address),
+    isDegraded: simulation.observers.faultLog.firings.some(({ kind, ended }) => kind === 'degrade' && ended === null),
+    noEdits: focus.noEdits,
+    listPastFaults: () => (focus.noEdits === null ? listPastFaults(simulation) : []),
+    listSettings: () => listSettings(log.plan),
+    variants: Object.keys(plan.system.variants).filter((name) => name !== plan.variant),
   };
 }
 

@@ -79,7 +79,7 @@ export class StatisticsCache {
   private injections: number;
   private atMs = -Infinity;
   private costMs = 0;
-  /** Whether the run was seeking, and how many results it had, when they were computed. */
+  /** The timeline, whether the run was seeking, and how many results it had, when they were computed. */
   private phase = '';
   private gauges: { readonly event: number; readonly era: string; readonly reading: WindowReading } | null = null;
 
@@ -105,7 +105,7 @@ export class StatisticsCache {
     // The counts must not lag behind the target of a seek, a repair, or results that the user can count.
     const { markers } = this.player.log;
     const results = [markers.wrongResults(position.event), markers.latestResults(position.event, MAX_COUNTABLE)];
-    const phase = `${this.player.isSeeking} ${simulation.recoveries.latest?.recoveredUs} ${results.map(({ length }) => Math.min(MAX_COUNTABLE, length))}`;
+    const phase = `${timeline.id} ${this.player.isSeeking} ${simulation.recoveries.latest?.recoveredUs} ${results.map(({ length }) => Math.min(MAX_COUNTABLE, length))}`;
     if (isMoving && phase === this.phase && now - this.atMs < Math.max(REFRESH_MS, this.costMs / REFRESH_SHARE))
       return this.statistics;
     this.statistics = computeStatistics(simulation, this.readGauges());

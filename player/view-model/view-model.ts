@@ -18,6 +18,7 @@ import type { Gauge } from './gauges.ts';
 import type { OperationInfo, Suggestions } from './operation-suggestions.ts';
 import type { Peer } from './peers.ts';
 import type { QueueView } from './queue.ts';
+import type { PastFault } from './scenario-edits.ts';
 import type { Statistics } from './statistics.ts';
 
 export interface ViewModel {
@@ -99,6 +100,15 @@ export interface ViewModel {
   /** The stopped processes that can be restarted together. */
   listRestartable(): readonly Peer[];
   isHostDown(peer: Peer): boolean;
+  /** Whether a fault slows some links, or makes them lose packets. */
+  readonly isDegraded: boolean;
+  /** Why no branch can have another scenario; null if one can. */
+  readonly noEdits: string | null;
+  /** What such a branch can leave out, and the paths of its settings. */
+  listPastFaults(): readonly PastFault[];
+  listSettings(): readonly string[];
+  /** The system's other variants. */
+  readonly variants: readonly string[];
 }
 
 export interface RunInfo {
@@ -109,6 +119,8 @@ export interface RunInfo {
   readonly system: string;
   readonly variant: string;
   readonly seed: string;
+  /** How the scenario of this branch differs from that of the trunk. */
+  readonly edits: readonly string[];
   readonly durationUs: number;
   /** The end of the warm-up. */
   readonly measuredFromUs: number;
@@ -119,6 +131,8 @@ export interface RunInfo {
 export interface TimelineInfo {
   readonly timeline: Timeline;
   readonly parent: string | null;
+  /** As in `RunInfo`. */
+  readonly edits: readonly string[];
   readonly frontier: number;
   readonly isCurrent: boolean;
   /** The whole texts of the bookmarks that were set on it. */

@@ -1,5 +1,7 @@
-/** "What if …?": the changes that a user can make to the world now, as actions of the engine. */
+/** "What if …?": the changes that a user can make to the world now, and to its scenario. */
+import { MILLISECOND } from '../../sim/base/time.ts';
 import type { Action, Address, Selector } from '../../sim/index.ts';
+import { ALL } from '../../sim/scenario/selector.ts';
 import type { Peer } from './peers.ts';
 import type { Flight, ViewModel } from './view-model.ts';
 
@@ -18,26 +20,55 @@ export interface WhatIfChoice {
   readonly text: string;
   /** Why it is not possible now; null if it is. */
   readonly obstacle: string | null;
-  /** What it does, or what to ask first: the other end of a link, or an operation. */
-  readonly does: Action | 'cut' | 'operate';
+  /** What it does, or what to ask first: the other end of a link, an operation, or an edit of the scenario. */
+  readonly does: Action | 'cut' | 'operate' | 'without' | 'settings' | 'variant';
 }
 
 /** Obstacles that a selection removes. Each UI can add a hint on how to select. */
 export const SELECT_NODE = 'select a node first';
 export const SELECT_MESSAGE = 'select a message first';
 
-export const HEAL = { key: 'h', text: 'heal all partitions', obstacle: null, does: { kind: 'heal' } } as const;
+export const HEAL = { key: 'h', text: 'heal the network', obstacle: null, does: { kind: 'heal' } } as const;
 
-export const isPartitioned = ({ scene }: Pick<ViewModel, 'scene'>) => (scene.cuts ?? []).length > 0;
+export const needsHealing = ({ scene, isDegraded }: Pick<ViewModel, 'scene' | 'isDegraded'>) =>
+  isDegraded || (scene.cuts ?? []).length > 0;
+
+/** Each is added to what the links have, so a user can choose it again for more. */
+export const SLOW_LINK = { extraLatency: { kind: 'constant', us: 500 * MILLISECOND } } as const;
+export const LOSSY_LINK = { loss: 0.3 } as const;
 
 /** Whether the choice resumes or restarts all nodes that need it, whatever is selected. */
 export const isRecovery = ({ key }: WhatIfChoice) => ['Z', 'R', 'H'].includes(key);
 
 /** The menu for the current selection. A recovery of only the selected node is not listed twice. */
 export function whatIfChoices(selection: Selection, view: ViewModel): readonly WhatIfChoice[] {
-  return listChoices(selection, view).filter(
+  const choices = listChoices(selection, view).filter(
     (choice, _, all) => !isRecovery(choice) || all.find(({ text }) => text === choice.text) === choice,
   );
+  return [...listScenarioEdits(view), ...choices];
+}
+
+/** The choices that change the past. */
+function listScenarioEdits(view: ViewModel): readonly WhatIfChoice[] {
+  const { noEdits, variants } = view;
+  const [latest, other] = view.listPastFaults();
+  const fault = latest === undefined ? 'a fault' : `${latest.text}${other === undefined ? '' : ', or another fault'}`;
+  const unless = (isFine: boolean, why: string) => noEdits ?? (isFine ? null : why);
+  return [
+    {
+      key: 'w',
+      text: `without ${fault} …`,
+      obstacle: unless(latest !== undefined, 'no fault so far'),
+      does: 'without',
+    },
+    { key: 's', text: 'with another setting …', obstacle: noEdits, does: 'settings' },
+    {
+      key: 'v',
+      text: 'with another variant …',
+      obstacle: unless(variants.length > 0, 'there is only one'),
+      does: 'variant',
+    },
+  ];
 }
 
 /** The buttons of the scenario come last, with digits as keys. */
@@ -82,6 +113,8 @@ function listChoices(selection: Selection, view: ViewModel): readonly WhatIfChoi
       side.length === 0 ? noNode : null,
       partition(selectorFor(side), [{ kind: 'rest' }]),
     ),
+    choice('d', `slow the link of ${name} by 500ms`, noNode, degrade(who, SLOW_LINK)),
+    choice('p', `lose 30% of the packets of ${name}`, noNode, degrade(who, LOSSY_LINK)),
     choice(
       'm',
       flight === null ? 'drop the message' : `drop the message ${flight.kind}`,
@@ -121,7 +154,8 @@ function listRecoveries(paused: readonly Peer[], view: ViewModel): readonly What
 }
 
 export function findChoice(key: string, selection: Selection, view: ViewModel): WhatIfChoice | undefined {
-  return listChoices(selection, view).find((choice) => choice.key === key);
+  const hasKey = (choice: WhatIfChoice) => choice.key === key;
+  return listChoices(selection, view).find(hasKey) ?? listScenarioEdits(view).find(hasKey);
 }
 
 export function crash(peers: readonly Peer[]): Action {
@@ -142,6 +176,12 @@ export function isolate(peers: readonly Peer[]): Action {
 
 export function cutLink(a: Peer, b: Peer): Action {
   return partition(selectorFor([a]), selectorFor([b]));
+}
+
+/** All links of these processes, in both directions. */
+export function degrade(who: Selector, harm: typeof SLOW_LINK | typeof LOSSY_LINK): Action {
+  const links = { from: who, to: ALL, bothWays: true };
+  return { kind: 'degrade', ...links, extraLatency: null, loss: 0, duplicate: 0, forUs: null, ...harm };
 }
 
 function partition(...sides: readonly Selector[]): Action {

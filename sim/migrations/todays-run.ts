@@ -63,7 +63,7 @@ export function withTodaysRun(stored: Recording, plan: Plan, placeStops: PlaceSt
   const { lecture, sheet } = stored;
   const main = lecture?.earlier.length ?? 0;
   const others = (from: number, count: number) =>
-    runs.slice(from, from + count).map((each, index) => toOtherBranch(each, branches[from + index].plan));
+    runs.slice(from, from + count).map((each, index) => toOtherBranch(each, branches[from + index]));
   const { ended, moments, trail } = runs[runs.length - 1];
   const facts = isCut && (stored.earlier?.stored ?? listStoredFacts(stored, plan, new Simulation(played).world));
   const updated: Recording = {

@@ -1,5 +1,6 @@
 /** The comparison of two branches: its progress, then its summary, and below that the table and the first event that differs. */
 
+import type { Balance } from '../../player/branch-comparison/balance.ts';
 import type { Comparison as ComparisonData, Difference } from '../../player/branch-comparison/compare.ts';
 import type { ComparedRow } from '../../player/branch-comparison/outcomes.ts';
 import { formatTime } from '../../player/branch-comparison/summary.ts';
@@ -37,7 +38,7 @@ export function Comparison({ comparison, view, size, scroll = 0 }: ComparisonPro
   const summary = listSummary(comparison, Math.min(SUMMARY_COLUMNS, size.columns - 4));
   if (difference === null || scroll === 0) {
     const columns = Math.min(SUMMARY_COLUMNS + 4, size.columns);
-    const lines = summary.slice(-(size.rows - 2));
+    const lines = summary.slice(0, size.rows - 2);
     const keys = difference === null ? [CANCEL] : [{ key: '↓', does: 'table' }, CLOSE];
     return (
       <Dialog title={title} keys={keys} size={{ columns, rows: lines.length + 2 }}>
@@ -76,7 +77,8 @@ export function countHiddenLines(ui: Ui, view: ViewModel): number {
 const toParagraph = (text: string, style: Span[1], width: number) =>
   wrap(text, width).map((line) => [styled(line, style)]);
 
-function listSummary({ lines: names, injected, percent, difference }: ComparisonData, width: number): readonly Line[] {
+function listSummary(comparison: ComparisonData, width: number): readonly Line[] {
+  const { lines: names, injected, shared, percent, difference } = comparison;
   const changes = names.flatMap((name, index) => {
     const texts = injected[index].map(({ label, atUs }) =>
       atUs === undefined ? label : `${label} at ${formatTime(atUs)}`,
@@ -84,7 +86,18 @@ function listSummary({ lines: names, injected, percent, difference }: Comparison
     return texts.length === 0 ? [] : toParagraph(`${name}: ${texts.join(', ')}`, STRONG, width);
   });
   const sentences = difference?.summary ?? [{ text: `Simulating both runs… ${percent}%`, tone: 'info' } as const];
-  return [...changes, ...sentences.flatMap(({ text, tone }) => toParagraph(text, TONE_STYLES[tone], width))];
+  return [
+    ...changes,
+    ...(shared.length === 0 ? [] : toParagraph(`both: ${shared.join(', ')}`, STRONG, width)),
+    ...(difference?.balance ? describeBalance(difference.balance, width) : []),
+    ...sentences.flatMap(({ text, tone }) => toParagraph(text, TONE_STYLES[tone], width)),
+  ];
+}
+
+function describeBalance({ gains, costs }: Balance, width: number): readonly Line[] {
+  const describe = (name: string, entries: readonly string[], style: Span[1]) =>
+    toParagraph(`${name}: ${entries.join('; ') || 'none'}`, entries.length === 0 ? MUTED : style, width);
+  return [...describe('Gain', gains, GOOD), ...describe('Cost', costs, BAD)];
 }
 
 function listDetails(names: Names, difference: Difference, view: ViewModel, columns: number) {

@@ -86,7 +86,8 @@ export class RemoteSession {
   readonly act: Act = (action) => {
     const hasEdits =
       this.state.hasEdits || ['bookmark', 'editBookmark', 'deleteBookmark', 'deleteBranch'].includes(action.kind);
-    const hasChanges = this.state.hasChanges || ['whatIf', 'operate'].includes(action.kind);
+    const hasChanges =
+      this.state.hasChanges || ['whatIf', 'operate', 'withoutFault', 'withSettings'].includes(action.kind);
     this.state = { ...this.state, hasActed: true, hasEdits, hasChanges };
     this.send(this.worker, { kind: 'act', action });
   };
@@ -141,7 +142,7 @@ export class RemoteSession {
   };
 
   /** Saves a file that the worker makes from the run on the screen. */
-  download(kind: 'exportRecording' | 'exportAnswers'): void {
+  download(kind: 'exportRecording' | 'exportBranch' | 'exportAnswers'): void {
     const { worker } = this;
     worker.call({ kind }).then(
       ({ name, text }) => download(name, new Blob([text], { type: 'text/plain' })),

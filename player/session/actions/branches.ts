@@ -5,15 +5,20 @@ import { type Action, formatDuration, SetupError } from '../../../sim/index.ts';
 import { actionLabel, toScriptEntry } from '../../../sim/scenario/label.ts';
 import type { Sentence } from '../../../sim/tools/why/question.ts';
 import { HOPS } from '../../pacing/speed.ts';
+import { readMoment } from '../../time-travel/player.ts';
 import type { InjectionResult } from '../../time-travel/runner.ts';
-import { type Injection, type TimedInjection, TRUNK, timelineText } from '../../timeline/timeline.ts';
+import { type Injection, listChanges, type TimedInjection, TRUNK, timelineText } from '../../timeline/timeline.ts';
 import { nameArguments } from '../../view-model/operation-arguments.ts';
+import { listEntryPaths } from '../../view-model/scenario-edits.ts';
 import { listOtherInjections } from '../../why/explainer.ts';
+import { describeFault, describeInjection } from '../../wording/differences.ts';
 import { type ActionOfKind, type Refusal, toRefusal } from '../action.ts';
-import { canProlong, findAftermathEndUs } from '../branch-end.ts';
+import { findAftermathEndUs } from '../branch-end.ts';
 import type { SessionContext } from '../context.ts';
-import { isDemonstration } from '../options.ts';
+import { explainNoEdits, isDemonstration } from '../options.ts';
 import { switchInLecture } from './lecture.ts';
+import { repeatInjection } from './repeat.ts';
+import { branchOff } from './scenario-edits.ts';
 
 export function whatIf(context: SessionContext, { action }: ActionOfKind<'whatIf'>): Refusal | null {
   // An older request of the user must not hide that of a scenario's button.
@@ -27,24 +32,9 @@ export function repeat(context: SessionContext, injections: readonly TimedInject
   context.feedback.notify(text, kept.length === injections.length ? 'good' : 'warn');
 }
 
-/** An injection that finds nothing to act on in this run, such as a write without a leader, is left out. */
 function injectAll(context: SessionContext, injections: readonly TimedInjection[]): readonly TimedInjection[] {
-  const { driver, player } = context;
-  driver.halt();
-  return injections.filter(({ timeUs, action, label, entry }) => {
-    if (canProlong(context)) player.prolong(timeUs);
-    player.goToTime(timeUs);
-    player.finishSeek();
-    try {
-      return (
-        player.simulation.contractViolation === null &&
-        player.inject(action, label, entry, findAftermathEndUs(context)).isKept
-      );
-    } catch (error) {
-      if (error instanceof SetupError) return false;
-      throw error;
-    }
-  });
+  context.driver.halt();
+  return injections.filter((each) => repeatInjection(context, each));
 }
 
 /** Starts a branch just before a cause of the explanation, without that cause. */
@@ -62,7 +52,8 @@ export function branchWithoutCause(context: SessionContext, index: number | unde
     return;
   }
   if (scheduled !== undefined) {
-    skipScheduled(context, scheduled);
+    if (explainNoEdits(context.options) === null) removeScheduled(context, scheduled);
+    else skipScheduled(context, scheduled);
     return;
   }
   context.explainer.goAfter(intervention.afterEvent);
@@ -72,7 +63,30 @@ export function branchWithoutCause(context: SessionContext, index: number | unde
   }
 }
 
-/** Starts a branch just before the first of these actions of the scenario, in which all of them are skipped. */
+/** Starts the branch of the scenario without these actions, just before the first of them. */
+function removeScheduled(context: SessionContext, actions: NonNullable<Sentence['scheduled']>): void {
+  const { player, explainer, feedback } = context;
+  const { timeline: parent } = explainer;
+  const { plan = player.plan } = parent.edited ?? {};
+  // The last entry goes first, because a removal moves the later ones.
+  const removals = actions
+    .toSorted((a, b) => b.index - a.index)
+    .map(({ index, label, us }) => ({
+      without:
+        player.timeline === parent ? describeFault(player.simulation, index) : describeInjection({ label, atUs: us }),
+      set: [`${listEntryPaths(plan)[index]}=`],
+      askedUs: Math.max(0, actions[0].us - 1),
+    }));
+  explainer.goBefore(actions[0].us);
+  const refusal = branchOff(context, {
+    parent,
+    changes: [...listChanges(parent), ...removals],
+    at: readMoment(player),
+  });
+  if (refusal !== null) feedback.notify(refusal.why, 'warn');
+}
+
+/** The same in a lesson, whose submission can store only injections: the events of these actions are skipped. */
 function skipScheduled(context: SessionContext, actions: NonNullable<Sentence['scheduled']>): void {
   const { player, explainer } = context;
   explainer.goBefore(actions[0].us);
@@ -88,7 +102,22 @@ function skipScheduled(context: SessionContext, actions: NonNullable<Sentence['s
 /** Repeats the user's other injections on the trunk, and goes to the time of the first removed one. */
 function replayWithoutInjections(context: SessionContext, removed: NonNullable<Sentence['injected']>): void {
   const { player, explainer, follower, feedback } = context;
-  const others = listOtherInjections(explainer.timeline, removed) ?? [];
+  const { timeline: parent } = explainer;
+  if (parent.edited !== undefined) {
+    const lacking = parent.injections.filter(({ afterEvent, label }) =>
+      removed.some((each) => each.afterEvent === afterEvent && each.label === label),
+    );
+    const added = lacking.map((each) => ({ without: describeInjection(each), set: [], askedUs: removed[0].us }));
+    explainer.goBefore(removed[0].us);
+    branchOff(context, {
+      parent,
+      changes: [...listChanges(parent), ...added],
+      removed: lacking,
+      at: readMoment(player),
+    });
+    return;
+  }
+  const others = listOtherInjections(parent, removed) ?? [];
   context.driver.halt();
   follower.heldAt = null;
   player.switchTo(TRUNK);

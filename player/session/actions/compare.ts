@@ -2,13 +2,13 @@
 
 import { type Comparison, compareTimelines } from '../../branch-comparison/compare.ts';
 import type { IsTimeUp } from '../../clock.ts';
-import { includesChanges } from '../../timeline/timeline.ts';
+import { includesChanges, listChanges, type Timeline } from '../../timeline/timeline.ts';
 import type { SessionContext } from '../context.ts';
 
 export function compare(context: SessionContext, id: number): void {
   const { driver, player, feedback, options } = context;
   const { timeline, timelines } = player;
-  const other = timelines.find((each) => each.id === (id === timeline.id ? timeline.parent : id));
+  const other = id === timeline.id ? findBaseline(context) : timelines.find((each) => each.id === id);
   if (other === undefined) {
     feedback.notify('There is no branch to compare with.');
     return;
@@ -16,7 +16,9 @@ export function compare(context: SessionContext, id: number): void {
   driver.pauseIfPlaying();
   driver.halt();
   // The summary says what the changes of the second timeline did.
-  const [a, b] = includesChanges(other, timeline) ? [timeline, other] : [other, timeline];
+  const moreEdits = listChanges(other).length - listChanges(timeline).length;
+  const isOtherSecond = other.edited === timeline.edited ? includesChanges(other, timeline) : moreEdits > 0;
+  const [a, b] = isOtherSecond ? [timeline, other] : [other, timeline];
   const { plan, limitUs } = options;
   const work = compareTimelines(a, b, {
     plan,
@@ -37,6 +39,19 @@ export function compare(context: SessionContext, id: number): void {
     if (latest.difference === null) driver.defer(() => feedback.alert === alert && runSlice(driver.startSlice()));
   };
   runSlice(() => true);
+}
+
+/**
+ * The parent of the current timeline. If the user has edited the scenario several times, it is the run
+ * before the first edit, so that the last one does not get the credit for all.
+ */
+export function findBaseline({ player, recordings }: SessionContext): Timeline | undefined {
+  const findParent = ({ parent }: Timeline) => player.timelines.find(({ id }) => id === parent);
+  const isPlayed = (timeline: Timeline) => recordings?.remainingParts.some((part) => part.timeline === timeline);
+  let baseline = findParent(player.timeline);
+  if (baseline?.edited === player.timeline.edited) return baseline;
+  while (baseline?.edited !== undefined && !isPlayed(baseline)) baseline = findParent(baseline);
+  return baseline;
 }
 
 /** The rest of a lesson, or of a part of a lecture, has the answers to its questions. */

@@ -138,7 +138,7 @@ describe('a failure without an event', () => {
     const { act, goTo } = open(UNSERVED.replace('at: 3s', `at: ${second}s`));
     goTo(5);
     expect(act({ kind: 'why' }).explanation?.sentences[0].text).toMatch(/^Cause: crash greeter-2/);
-    expect(act({ kind: 'without' }).view.timeline.injections[0].label).toMatch(/^without "crash greeter-2"/);
+    expect(act({ kind: 'without' }).view.about.edits).toEqual([`without crash greeter-2 at ${second}s`]);
     expect(goTo(5).view.answers).toMatchObject([{ judgement: { verdict: 'correct' } }]);
   });
 

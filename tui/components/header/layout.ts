@@ -8,7 +8,7 @@ import { firstFitting, type Line, spansWidth } from '../../screen/spans.ts';
 import { PANEL_KEYS } from '../results.tsx';
 import type { HeaderProps } from './props.ts';
 import { fitTimeline, type Timeline } from './timeline.ts';
-import { badgeSpans, bareTitle, fitTitle, runName } from './title.ts';
+import { badgeSpans, bareTitle, fitEdits, fitTitle, runName } from './title.ts';
 
 export interface HeaderLayout {
   /** It is cut where the labels begin. */
@@ -60,6 +60,8 @@ function arrangeCalm(props: HeaderProps): HeaderLayout {
   // A lecture's note may cover the row that has these keys.
   const keys = coversResults(ui) ? PANEL_KEYS : [];
   const labels = [...keys, ...badgeSpans(view, activity)];
+  if (view.about.edits.length > 0)
+    return { title: fitEdits(view, columns - spansWidth(labels) - 1), labels, timeline: fitTimeline(props, columns) };
 
   const besideTitle = columns - spansWidth(title) - 1;
   if (spansWidth(name) <= besideTitle) {

@@ -10,6 +10,14 @@ import { ACCENT, BAD, bold, inverted, type Span, type Style, WARN } from '../../
 /** `Lookups under churn` */
 export const bareTitle = ({ about }: ViewModel): Line => [strong(` ${formatTitle(about)}`)];
 
+/** In place of the title, which is about the trunk: how the scenario of a branch differs. What does not fit is counted. */
+export function fitEdits({ about: { edits } }: ViewModel, columns: number): Line {
+  const short = edits.map((edit) => edit.replace(/\b(config|network|traits)\./, ''));
+  const cut = short.slice(1).map((_, index) => [...short.slice(0, -index - 1), `+${index + 1} more`]);
+  const titles = [edits, short, ...cut].map((each) => [styled(` ${each.join(', ')}`, bold(WARN))]);
+  return firstFitting(titles, columns);
+}
+
 /** `chord (paper), seed 8` */
 export const runName = ({ about }: ViewModel): Line => [
   muted(` ${about.system} (${about.variant}), seed ${about.seed} `),
@@ -18,6 +26,7 @@ export const runName = ({ about }: ViewModel): Line => [
 /** `chord (variant paper)  Lookups under churn`. In a narrow row, the variant is shortened, and then omitted. */
 export function fitTitle(view: ViewModel, columns: number): Line {
   const { about } = view;
+  if (about.edits.length > 0) return fitEdits(view, columns);
   const namesSystem = formatTitle(about).toLowerCase().includes(about.system);
   if (view.isDemonstration && namesSystem) return bareTitle(view);
   const system = styled(` ${about.system}`, bold(ACCENT));

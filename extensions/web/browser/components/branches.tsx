@@ -8,6 +8,7 @@ import type { BranchView } from '../worker/page-state.ts';
 import { Comparison } from './comparison.tsx';
 import { Confirm } from './confirm.tsx';
 import { Dialog } from './dialog.tsx';
+import { WhatIfButton } from './what-if.tsx';
 
 export function Branches({ page, act }: PageProps) {
   return (
@@ -16,6 +17,7 @@ export function Branches({ page, act }: PageProps) {
       {page.branches.length === 1 && (
         <p className="hint">{t('Injecting a fault starts a branch of the run. Select a process, and crash it.')}</p>
       )}
+      <WhatIfButton page={page} act={act} />
     </section>
   );
 }
@@ -41,12 +43,15 @@ interface BranchProps {
 }
 
 function Branch({ branch, act }: BranchProps) {
-  const { id, name, isCurrent, parent, changes, seenUpTo } = branch;
+  const { id, name, isCurrent, parent, edits, changes, seenUpTo } = branch;
   return (
     <div className={isCurrent ? 'branch current' : 'branch'}>
       <button type="button" aria-current={isCurrent} onClick={() => act({ kind: 'switchTo', timeline: id })}>
         <b>{tRun(name)}</b>{' '}
         <small>{t('played up to event {event}', { event: seenUpTo.toLocaleString(language()) })}</small>
+        {edits.map((edit) => (
+          <span key={edit}>{tRun(edit)}</span>
+        ))}
         {changes.map(({ text, afterEvent, atUs }) => (
           <span key={`${afterEvent} ${text}`}>
             {tRun(text)}{' '}
@@ -68,7 +73,7 @@ function Branch({ branch, act }: BranchProps) {
   );
 }
 
-function DeleteButton({ branch: { id, name, changes, bookmarks }, act }: BranchProps) {
+function DeleteButton({ branch: { id, name, edits, changes, bookmarks }, act }: BranchProps) {
   const [asks, setAsks] = useState(false);
   return (
     <>
@@ -82,7 +87,7 @@ function DeleteButton({ branch: { id, name, changes, bookmarks }, act }: BranchP
           onConfirm={() => act({ kind: 'deleteBranch', timeline: id })}
           onClose={() => setAsks(false)}
         >
-          <p>{changes.map(({ text }) => tRun(text)).join(', ')}</p>
+          <p>{[...edits, ...changes.map(({ text }) => text)].map(tRun).join(', ')}</p>
           {[...new Set(bookmarks)].map((text) => (
             <p key={text}>“{text}”</p>
           ))}

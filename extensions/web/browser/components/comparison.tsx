@@ -1,4 +1,5 @@
 /** The comparison of two branches: its progress, then its summary, and the details after a click. */
+import type { Balance } from '../../../../player/branch-comparison/balance.ts';
 import type { Comparison as ComparisonData, Difference } from '../../../../player/branch-comparison/compare.ts';
 import type { ComparedRow } from '../../../../player/branch-comparison/outcomes.ts';
 import { formatClock } from '../format.ts';
@@ -10,19 +11,23 @@ interface ComparisonProps {
   readonly onClose: () => void;
 }
 
-export function Comparison({ comparison: { lines, injected, percent, difference }, onClose }: ComparisonProps) {
+export function Comparison({ comparison, onClose }: ComparisonProps) {
+  const { lines, injected, shared, percent, difference } = comparison;
   const describeTime = (us?: number) => (us === undefined ? '' : ` (${formatClock(us)})`);
   return (
     <Dialog title={t('{one} and {other}', { one: tRun(lines[0]), other: tRun(lines[1]) })} onClose={onClose}>
       <p>
         <b>
-          {lines.flatMap((branch, index) =>
-            injected[index].map(({ label, atUs }) => `${tRun(branch)}: ${tRun(label)}${describeTime(atUs)}. `),
-          )}
+          {lines.map((branch, index) => {
+            const texts = injected[index].map(({ label, atUs }) => tRun(label) + describeTime(atUs));
+            return texts.length === 0 ? '' : `${tRun(branch)}: ${texts.join(', ')}. `;
+          })}
+          {shared.length > 0 && t('Both: {changes}.', { changes: shared.map(tRun).join(', ') })}
         </b>
       </p>
       <div className="conclusion" aria-live="polite">
         {difference === null && <progress aria-label={t('Simulating both runs')} max={100} value={percent} />}
+        {difference?.balance && <GainAndCost {...difference.balance} />}
         {difference?.summary.map(({ text, tone }) => (
           <p key={text} data-tone={tone}>
             {tRun(text)}
@@ -31,6 +36,16 @@ export function Comparison({ comparison: { lines, injected, percent, difference 
       </div>
       {difference !== null && <Details lines={lines} difference={difference} />}
     </Dialog>
+  );
+}
+
+function GainAndCost({ gains, costs }: Balance) {
+  const list = (entries: readonly string[]) => entries.map(tRun).join('; ') || t('none');
+  return (
+    <>
+      <p data-tone={gains.length > 0 ? 'good' : 'warn'}>{t('Gain: {list}', { list: list(gains) })}</p>
+      <p data-tone={costs.length > 0 ? 'bad' : 'warn'}>{t('Cost: {list}', { list: list(costs) })}</p>
+    </>
   );
 }
 

@@ -54,6 +54,7 @@ export function FileMenu({ session, page }: SessionProps) {
         {entry(t('Picture, as PNG'), () => savePng(`${name}.png`))}
         {entry(t('Picture, copied'), copyPicture)}
         {entry(t('Requests, as a table (CSV)'), () => session.download('exportAnswers'))}
+        {page.lesson === null && entry(t('This branch, as a scenario'), () => session.download('exportBranch'))}
         {entry(t('Recording, for Peerscope'), () => session.download('exportRecording'))}
       </Menu>
       {result !== null && (

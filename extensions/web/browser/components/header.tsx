@@ -19,6 +19,7 @@ import { FullScreenButton } from './full-screen.tsx';
 import { Logo } from './icon.tsx';
 import { Menu } from './menu.tsx';
 import { ThemeButton } from './theme.tsx';
+import { WhatIfButton } from './what-if.tsx';
 
 export function Header({ page, session, play }: SessionProps & { readonly play: PlayStore | null }) {
   const { about, branches } = page;
@@ -43,6 +44,7 @@ export function Header({ page, session, play }: SessionProps & { readonly play: 
           {page.lecture ? t('Back to the lecture') : t('Back to the run without your change')}
         </button>
       )}
+      <WhatIfButton page={page} act={session.act} className="wide" hasKey />
       <AuthorButton page={page} />
       {site !== undefined && (
         <button type="button" className="wide" onClick={edit}>

@@ -1,7 +1,7 @@
 /** The selected process: its state, its pending requests and timers, and the faults to inject. */
 
 import { Fragment, type SyntheticEvent, useState } from 'react';
-import { HEAL, isPartitioned } from '../../../../player/view-model/what-if-menu.ts';
+import { HEAL, needsHealing } from '../../../../player/view-model/what-if-menu.ts';
 import { t, tRun } from '../language/t.ts';
 import { Card } from '../picture/aside.tsx';
 import type { PageProps } from '../remote.ts';
@@ -21,7 +21,7 @@ export function Inspector({ page, act }: PageProps) {
   // The buttons of the scenario, whose keys are digits, stand below the sentence.
   const possible = whatIf.filter(
     ({ key, obstacle, does }) =>
-      obstacle === null && typeof does === 'object' && !/\d/.test(key) && (key !== HEAL.key || isPartitioned(page)),
+      obstacle === null && typeof does === 'object' && !/\d/.test(key) && (key !== HEAL.key || needsHealing(page)),
   );
   return (
     <section className="selected" key={peer.address} ref={reveal}>

@@ -42,8 +42,11 @@ export function Page({ session }: { readonly session: RemoteSession }) {
 }
 
 function Run({ session, state }: { readonly session: RemoteSession; readonly state: RemoteState }) {
-  const { failure, outline, hasDiverged, run } = state;
+  const { failure, hasDiverged, run } = state;
   const page = state.page && translateState(state.page);
+  // The outline, and the metrics of the controls, are those of the trunk's scenario.
+  const isEdited = Boolean(page?.about.edits.length);
+  const outline = isEdited ? null : state.outline;
   const { act } = session;
   const back = useContext(BackToAllRuns);
   useKeys({ ...keyBindings(page, act), ...(back !== null && !page?.explanation && { Escape: back }) });
@@ -96,7 +99,7 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
         {layout === 'watches' && !isEmbedded && (
           <div className="right">
             <AuthorPanel page={page} />
-            {play !== null && <PlayPanel store={play} />}
+            {play !== null && !isEdited && <PlayPanel store={play} />}
             {isNarrow && <StepList page={page} />}
             {(page.inspected !== null || (isNarrow && invitesClick)) && <Inspector page={page} act={act} />}
             {!(hasOneColumn && page.inspected !== null) && (

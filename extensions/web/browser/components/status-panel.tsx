@@ -1,7 +1,7 @@
 /** The story or the current event in a sentence, the followed request, and the scenario's description. */
 import { useRef } from 'react';
 import { TRUNK } from '../../../../player/timeline/timeline.ts';
-import { HEAL, isPartitioned, isRecovery, type WhatIfChoice } from '../../../../player/view-model/what-if-menu.ts';
+import { HEAL, isRecovery, needsHealing, type WhatIfChoice } from '../../../../player/view-model/what-if-menu.ts';
 import { plainText } from '../../../../player/wording/rich-text.ts';
 import { capitalize } from '../../../../sim/base/format.ts';
 import { attachPunctuation } from '../format.ts';
@@ -51,6 +51,7 @@ export function StatusPanel({ page, act, introduces, hasSteps, invitesClick }: S
       >
         {isNew ? about.title : <StyledText words={attachPunctuation(words)} />}
       </h1>
+      <Edits page={page} act={act} />
       {page.lecture && <LectureNote lecture={page.lecture} />}
       <PlayButtons page={page} act={act} />
       <StepButtons page={page} act={act} />
@@ -76,10 +77,24 @@ export function StatusPanel({ page, act, introduces, hasSteps, invitesClick }: S
   );
 }
 
+/** The title and the description are about the trunk, so a branch with another scenario says how it differs. */
+function Edits({ page: { about, branches }, act }: Pick<StatusPanelProps, 'page' | 'act'>) {
+  const current = branches.find(({ isCurrent }) => isCurrent);
+  if (about.edits.length === 0 || current === undefined) return null;
+  return (
+    <p className="edits">
+      <b>{`${tRun(current.name)}: ${about.edits.map(tRun).join(', ')}`}</b>{' '}
+      <button type="button" className="link" onClick={() => act({ kind: 'compare', timeline: current.id })}>
+        {t('Compare')}
+      </button>
+    </p>
+  );
+}
+
 /** The choices that end faults. A selected process has them among its own, and an embedded run has little room. */
 function listRecoveries(page: PageState): readonly WhatIfChoice[] {
   if (page.inspected !== null) return [];
-  const heal = isPartitioned(page) ? [HEAL] : [];
+  const heal = needsHealing(page) ? [HEAL] : [];
   if (isEmbedded) return isPresenting(page) ? heal : [];
   return [...page.whatIf.filter(isRecovery), ...heal];
 }
@@ -92,8 +107,8 @@ function StepButtons({ page, act }: Pick<StatusPanelProps, 'page' | 'act'>) {
   const recoveries = listRecoveries(page);
   const stopped = isEmbedded ? [] : listHiddenStopped(page);
   // The parts of a lecture are branches too, but not the user's own.
-  const offersComparison =
-    page.injections.some(({ action }) => action.kind !== 'operation') && page.lecture === null && !isEmbedded;
+  const hasFault = page.injections.some(({ action }) => action.kind !== 'operation');
+  const offersComparison = hasFault && page.lecture === null && page.about.edits.length === 0 && !isEmbedded;
   if (!hasArrows && !isSelected && !offersComparison && recoveries.length + stopped.length === 0) return null;
   return (
     <nav className="held" aria-label={t('Steps')}>

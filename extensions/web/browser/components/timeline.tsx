@@ -129,7 +129,7 @@ function Track({ page, outline, act, durationUs }: TimelineProps & { readonly du
   const bookmarks = page.markers.filter(({ kind }) => kind === 'bookmark');
   const past = page.markers.filter(({ kind }) => kind !== 'bookmark');
   // The outline is that of the run without the user's faults.
-  const isBranch = page.injections.length > 0;
+  const isBranch = page.injections.length + page.about.edits.length > 0;
   const own = outline === null || isBranch ? past : [];
   const ahead = outline?.markers.filter(({ us }) => us > (own.at(-1)?.us ?? -1)) ?? [];
   const markers = [...own, ...ahead, ...page.laterFaults, ...bookmarks].filter(

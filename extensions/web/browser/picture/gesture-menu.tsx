@@ -2,7 +2,7 @@
 import { type CSSProperties, useEffect, useEffectEvent, useRef } from 'react';
 import type { Point } from '../../../../player/coordinates/geometry.ts';
 import type { SessionAction } from '../../../../player/session/action.ts';
-import { crash, HEAL, isolate, isPartitioned, leave, restart } from '../../../../player/view-model/what-if-menu.ts';
+import { crash, HEAL, isolate, leave, needsHealing, restart } from '../../../../player/view-model/what-if-menu.ts';
 import { capitalize } from '../../../../sim/base/format.ts';
 import type { Action } from '../../../../sim/index.ts';
 import { t, tRun } from '../language/t.ts';
@@ -64,7 +64,7 @@ function processItems(page: PageState, address: number): readonly MenuItem[] {
     [t('Crash {peer}', { peer: name }), { kind: 'whatIf', action: crash([peer]) }],
     [t('Isolate {peer}', { peer: name }), { kind: 'whatIf', action: isolate([peer]) }],
     toItem(`let ${name} leave`, leave([peer])),
-    ...(isPartitioned(page) ? [toItem(HEAL.text, HEAL.does)] : []),
+    ...(needsHealing(page) ? [toItem(HEAL.text, HEAL.does)] : []),
   ];
 }
 

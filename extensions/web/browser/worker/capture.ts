@@ -61,8 +61,8 @@ export function captureRun({ sheet }: CaptureRequest, state: WorkerState): Parti
     // The submission has the other parts in it.
     return { ...moment, recording: recordingText(submission), parts: undefined };
   }
-  // Only a lecture has the other branches: one that is open, or a run with bookmarks.
-  const isLecture = recordings.lecture !== null || view.bookmarks.length > 0;
+  // Only a lecture has the other branches: one that is open, or a run with bookmarks or with another scenario.
+  const isLecture = recordings.lecture !== null || view.bookmarks.length > 0 || timeline.edited !== undefined;
   if (lesson !== null || (timeline === TRUNK && !isChanged && !isLecture)) return moment;
   return { ...moment, recording: recordingText(isLecture ? recordings.lectureSoFar() : recordings.recordingSoFar()) };
 }

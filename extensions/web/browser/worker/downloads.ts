@@ -1,4 +1,5 @@
 /** The files that the user can download from the open run. */
+import { branchScenario } from '../../../../player/recording/branch-scenario.ts';
 import { describeOmitted } from '../../../../player/session/actions/files.ts';
 import { recordingText } from '../../../../sim/recording/write.ts';
 import { csvText } from '../../../../sim/report/csv.ts';
@@ -14,6 +15,14 @@ export interface TextFile {
 export function exportRecording(_: object, state: WorkerState): TextFile {
   const { view } = requireSession(state).session.getSnapshot();
   return { name: `${fileName(view)}.recording`, text: saveAllBranches(state) };
+}
+
+/** The scenario that gives the run on the screen. */
+export function exportBranch(_: object, state: WorkerState): TextFile {
+  const { session, recordings } = requireSession(state);
+  const { scenario, overrides, seed } = recordings.files.origin;
+  const text = branchScenario(scenario.text, session.player.timeline, { overrides, seed: seed ?? undefined });
+  return { name: `${fileName(session.getSnapshot().view)}.yaml`, text };
 }
 
 /** The text of a recording for a file. The user is told of branches that it cannot hold. */

@@ -5,6 +5,7 @@ import { Player } from '../../../../player/time-travel/player.ts';
 import { listRepairSpans, type RepairSpan, readFaults } from '../../../../player/view-model/faults.ts';
 import { collectGauges, type Gauge } from '../../../../player/view-model/gauges.ts';
 import { Texts } from '../../../../player/wording/texts.ts';
+import { loadWithChanges } from '../../../../sim/recording/lecture.ts';
 import { injectionsOf } from '../../../../sim/recording/recording.ts';
 import { loadRun } from './load.ts';
 import { type FailureView, listFailures, type MarkerView, toMarkerView } from './page-state.ts';
@@ -27,7 +28,8 @@ const SLICE = 20_000;
 const MAX_EVENTS = 3_000_000;
 
 export async function computeOutline({ run }: { readonly run: RunData }, { systems }: WorkerState): Promise<Outline> {
-  const { plan, replay } = loadRun(run, systems);
+  const { plan: ofMain, replay } = loadRun(run, systems);
+  const plan = replay?.lesson === null ? loadWithChanges(replay.recording, ofMain).plan : ofMain;
   // The outline is without injections, and recorded outputs cover such a run only up to the first.
   const [injection] = replay?.recording.outputs === undefined ? [] : injectionsOf(replay.recording);
   const player = new Player(plan, injection === undefined ? plan.durationUs : Math.max(0, injection.us - 1));

@@ -9,7 +9,7 @@
 
 import { loadLessonDraft, pauseAndLocate, validateDraftStop, visitStop, writeLesson } from './author.ts';
 import { captureFile, captureRun } from './capture.ts';
-import { exportAnswers, exportRecording } from './downloads.ts';
+import { exportAnswers, exportBranch, exportRecording } from './downloads.ts';
 import { exportScenario } from './editor/export.ts';
 import { complete, diagnose, hover, listTraits } from './editor/service.ts';
 import { judgeEdit } from './editor/verdict.ts';
@@ -31,6 +31,7 @@ const HANDLERS = {
   filter: setFilter,
   setRoomForPanes,
   exportRecording,
+  exportBranch,
   exportAnswers,
   captureRun,
   captureFile,
