@@ -37,9 +37,10 @@ export function noteSloppyCode(system: Guardable, files: readonly string[]): voi
 function reachesSloppyCode(files: readonly string[]): boolean {
   const reached = new Set(files);
   for (const file of reached) {
-    const { isSloppy, imports } = sources.getOrInsertComputed(file, readSource);
-    if (isSloppy) return true;
-    for (const each of imports) reached.add(each);
+    const source = sources.get(file) ?? readSource(file);
+    sources.set(file, source);
+    if (source.isSloppy) return true;
+    for (const each of source.imports) reached.add(each);
   }
   return false;
 }
