@@ -41,13 +41,13 @@ export function findTargets(plan: Plan): FaultTargets {
 }
 
 /** A role can join if the system's `join` takes it as its argument `role`. */
-function listJoins({ system: { membership, roles } }: Plan): readonly unknown[] {
+function listJoins({ system: { membership, roles }, config }: Plan): readonly unknown[] {
   const schema = membership.joinArguments.shape.role;
   const canJoin = (role: string) => !roles[role].isExternal && schema?.safeParse(role).success;
   const byRole = Object.keys(roles)
     .filter(canJoin)
     .map((role) => ({ role }));
-  return [1, ...byRole];
+  return [1, ...(membership.otherJoins?.(config) ?? byRole)];
 }
 
 /**

@@ -1,5 +1,6 @@
 /** What each fault that is given by its name reaches in 100 runs. */
 import { describe, expect, test } from 'vitest';
+import { news, superpeer } from '../../../../../lib/systems.ts';
 import { systemsWith } from '../../../../../lib/test/scenario.ts';
 import { indices } from '../../../../../sim/base/collections.ts';
 import { ownDurationUs } from '../../../../../sim/faults/kinds.ts';
@@ -130,4 +131,13 @@ test.each([
   const runs = census({ ...ROLES, config: { beats: true }, duration: '10s', ...options });
   const hit = runs.flatMap(({ processes }) => processes.filter(({ state }) => state.isDisturbed));
   expect(new Set(hit.map(({ address }) => address))).toEqual(new Set(indices(6).slice(1)));
+});
+
+test.each([
+  [superpeer, ['peer', 'superpeer']],
+  [news, ['client', 'node']],
+])('a join adds each role that can join a built-in system: %#', (system, roles) => {
+  const { base } = loadTest({ faults: ['join'], always: [], duration: '2s' }, system);
+  const joined = takeCensus({ base, system }).flatMap(({ processes }) => processes.slice(base.targets.size));
+  expect(new Set(joined.map(({ role }) => role))).toEqual(new Set(roles));
 });
