@@ -1,6 +1,7 @@
 /** The logs have the times on each process's own clock. */
 import { describe, expect, test } from 'vitest';
-import { at, does, MS, runToEnd, S } from '../../support/engine/scripted-runs.ts';
+import { runWithInvariants } from '../../support/engine/invariants.ts';
+import { at, does, MS, planFor, runToEnd, S } from '../../support/engine/scripted-runs.ts';
 import { alarm, ask, logOf } from '../../support/engine/scripted-system.ts';
 
 const skew = (ms: number, entry: object) => at(ms, 'skew', { nodes: 'p0', ...entry });
@@ -29,6 +30,29 @@ describe('a clock', () => {
     );
     expect(firedMs).toMatchObject({ timer: timerMs, timeout: timeoutMs });
     expect(logOf(run, 0)[1]).toBe(line);
+  });
+
+  // On the clock, the timer is due at 1 s and the timeout at 2 s.
+  test.each([
+    [{ drift: -500_000 }, 1_500, 3_500],
+    [{ drift: 250_000 }, 900, 1_700],
+    [{ drift: -500_000, for: '400ms' }, 1_200, 2_200],
+    [{ by: '5s' }, 1_000, 2_000],
+  ])('with %j from 500 ms on fires an older timer at %d ms, and a timeout at %d ms', (entry, timerMs, timeoutMs) => {
+    const actions = [does(0, 0, alarm(1, S), ask(1, { kind: 'silence', n: 2 }, 2 * S)), skew(500, entry)];
+    const firedMs: Record<string, number> = {};
+    const event = ({ kind, timeUs }: { kind: string; timeUs: number }) => {
+      firedMs[kind] = timeUs / MS;
+    };
+    runToEnd({ actions }, { observer: { event } });
+    expect(firedMs).toMatchObject({ timer: timerMs, timeout: timeoutMs });
+  });
+
+  test('moves the timers of all processes on its host, and they can still be replaced', () => {
+    const timers = does(0, 1, alarm(1, S), alarm(2, S));
+    const actions = [timers, skew(0, { drift: -500_000 }), does(1_000, 1, alarm(2, S))];
+    const run = runWithInvariants(planFor({ settings: { perHost: 2 }, actions }));
+    expect(logOf(run, 1).slice(3)).toEqual(['1.000 alarm 1', '1.500 alarm 2']);
   });
 
   test('is correct from the end of the fault on, which starts a deadline', () => {
