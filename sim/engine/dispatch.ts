@@ -17,32 +17,29 @@ export function dispatch<P extends ProtocolTypes>(scheduled: ScheduledEvent, eng
       engine.timers.fire(event);
       break;
     case kinds.REQUEST:
-      transport.onRequest(event);
-      break;
     case kinds.REPLY:
-      transport.onReply(event);
-      break;
     case kinds.CONNECT:
-      connections.onConnect(event);
-      break;
     case kinds.ACCEPT:
-      connections.onAccept(event);
-      break;
     case kinds.STRAY:
-      connections.onStray(event);
-      break;
+    case kinds.REPEAT:
     case kinds.FAILURE:
-      connections.onFailure(event);
+      connections.onSegment(event);
       break;
 
     case kinds.TIMEOUT:
-      transport.onTimeout(event);
+      engine.requests.onTimeout(event);
       break;
     case kinds.RETRANSMIT:
-      connections.segments.onRetransmit(event.task, event.bornUs);
+      connections.onRetransmit(event.task, event.bornUs);
       break;
     case kinds.BLOCKED:
-      connections.segments.onBlocked(event.task, event.bornUs);
+      transport.onBlocked(event.task);
+      break;
+    case kinds.DEPART:
+      transport.sendQueues.onDepart(event.task);
+      break;
+    case kinds.RELEASE:
+      engine.channels.onRelease(event.task);
       break;
     case kinds.TRANSMITTED:
       engine.transfers.onTransmitted();

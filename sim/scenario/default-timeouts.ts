@@ -93,7 +93,9 @@ function estimateRequestUs(network: NetworkPlan, margin: number): number {
   });
   const meanLoss = bursts === null ? loss : 1 - ((1 - loss) * bursts.end) / (bursts.begin + bursts.end);
   // No timeout covers a latency without a finite mean.
-  return margin * maxOf([0, ...timesUs.filter(Number.isFinite)]) + estimateRetransmissionsUs(meanLoss, requests);
+  const longestUs = (all: readonly number[]) => maxOf([0, ...all.filter(Number.isFinite)]);
+  const roundTripUs = 2 * (distanceUs + longestUs(latencies.map(meanUs)));
+  return margin * longestUs(timesUs) + estimateRetransmissionsUs(meanLoss, requests, roundTripUs);
 }
 
 function findLongestDistanceUs({ distances }: NetworkPlan): number {
@@ -109,9 +111,11 @@ function estimateDeviationUs(latency: Distribution): number {
   return latency.kind === 'normal' ? latency.deviationUs : meanUs(latency);
 }
 
-/** How long a request may wait for lost segments. TCP doubles its wait after each loss. */
-export function estimateRetransmissionsUs(loss: number, { transport, retries, rtoUs }: RequestsPlan): number {
+/** How long a request may wait for lost segments. TCP waits at least a round trip, and twice as long after each loss. */
+export function estimateRetransmissionsUs(loss: number, requests: RequestsPlan, roundTripUs: number): number {
+  const { transport, retries } = requests;
   if (transport !== 'tcp') return 0;
+  const rtoUs = Math.max(requests.rtoUs, roundTripUs);
   let backoffUs = 0;
   for (let i = 0, risk = loss; i < retries && risk > RISK; i++, risk *= loss) backoffUs = 2 * backoffUs + rtoUs;
   return backoffUs;

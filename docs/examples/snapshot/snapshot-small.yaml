@@ -23,7 +23,7 @@ expect:
 #            bank-0: recorded null → 100; waitsFor [] → [1, 2]
 #            bank-0 → client: done
 #            code: record at snapshot.ts:41 (from onOperation, line 48); sends marker at snapshot.ts:40 (from line 48)
-#     0us  bank-0 → bank-1: marker, not delivered: the connection stalls
+#     0us  bank-0 → bank-1: marker, not acknowledged: the connection stalls
 #    50ms  bank-0 → bank-2: marker
 #            bank-2: recorded null → 90; waitsFor [] → [1]
 #            code: record at snapshot.ts:41 (from onDatagram, line 55); sends marker at snapshot.ts:40 (from line 55)

@@ -44,7 +44,6 @@ export class ConnectionTable {
     const slot = slotOf(connection.id);
     // An earlier incarnation may have accepted it, and died before the client learned that.
     if (connection.acceptedBy > 0) this.unlinkAccepted(connection);
-    connection.server = 'open';
     connection.previousAccepted = -1;
     connection.acceptedBy = incarnations[server];
     connection.nextAccepted = firstAccepted[server];

@@ -1,15 +1,11 @@
-import type { FailureReason } from '../../contract/input.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../../contract/protocol-types.ts';
 import type { Engine } from '../engine.ts';
-import { type Direction, REQUEST } from '../event-kind.ts';
+import { type DataSegment, REQUEST } from '../event-kind.ts';
 import type { ScheduledEvent } from '../scheduled-event.ts';
 import { moveEvent } from '../stored-event.ts';
 import { Connection } from './connection.ts';
 
-/**
- * A request that waits for its reply: a connection with one message each way, and a timeout. Over
- * UDP it only matches the reply to the request, and has no handshake, retransmissions or resets.
- */
+/** A request that waits for its reply: a connection with one message each way, and a timeout. */
 export class PendingRequest extends Connection {
   readonly message: Kinded;
   readonly tag: unknown;
@@ -17,6 +13,22 @@ export class PendingRequest extends Connection {
   timeout: ScheduledEvent | null = null;
   /** The length of an idle timeout; 0 for a total timeout. */
   idleUs = 0;
+  /** The request is `waiting` for the handshake, and `sending` during a transfer and after a loss. */
+  status: 'waiting' | 'sending' | 'sent' | 'arrived' = 'waiting';
+  /** The server is `finished` once it has replied. It has `vanished` if it is dead, and its host too. */
+  server: 'listening' | 'open' | 'finished' | 'dead' | 'vanished' = 'listening';
+  reply: Kinded | null = null;
+  /** Whether the last byte of the reply has left. */
+  isReplySent = false;
+  /** How often the client has retransmitted its latest segment. */
+  attempt = 0;
+  /** Whether a message has been a transfer. If not, closing need not search the transfers. */
+  hasTransfers = false;
+  /** How long the request took to leave, if it was a transfer; else 0. */
+  transferUs = 0;
+  /** Its client has crashed, and its host still sends it. No process gets the response. */
+  isOrphan = false;
+  isReplyHandedOver = false;
 
   constructor(id: RequestId, from: Address, to: Address, message: Kinded, tag: unknown) {
     super(id, from, to);
@@ -24,38 +36,24 @@ export class PendingRequest extends Connection {
     this.tag = tag;
   }
 
-  /** Its client has crashed, so nobody gets its reply or its failure. */
-  get isOrphan(): boolean {
-    return this.isToServerHandedOver;
+  get canServerSend(): boolean {
+    return this.server === 'open' || this.server === 'finished';
   }
 
-  /** Over UDP, a request has no backlog, but its transfer ends with the connection. */
-  override carries(stage: Direction, messages: readonly Kinded[]): boolean {
-    return (
-      super.carries(stage, messages) || (stage === REQUEST && this.hasTransfers && messages.includes(this.message))
-    );
+  onSent({ kind }: DataSegment): void {
+    if (kind === REQUEST) this.status = 'sent';
+    else this.isReplySent = true;
   }
 
-  onMessage<P extends ProtocolTypes>(
-    { machines, connections, transport }: Engine<P>,
-    stage: Direction,
-    message: Kinded,
-  ): void {
-    const { id, from, to, tag } = this;
-    if (stage === REQUEST) {
-      machines.arrive(to, { kind: 'request', from, id, message });
-      return;
-    }
-    connections.close(this);
-    if (this.isOrphan) transport.drop('late', to, from, message);
-    else machines.arrive(from, { kind: 'reply', from: to, message, tag });
+  onLost({ kind }: DataSegment): void {
+    if (kind === REQUEST) this.status = 'sending';
+    else this.isReplySent = false;
   }
 
-  onFailure<P extends ProtocolTypes>({ machines }: Engine<P>, reason: FailureReason): void {
-    if (!this.isOrphan) machines.arrive(this.from, { kind: 'failure', to: this.to, reason, tag: this.tag });
-  }
-
-  /** Moves an idle timeout. Its event keeps its sequence number, so no other event changes. */
+  /**
+   * The bytes of a large message move until this time, which moves an idle timeout. Its event keeps
+   * its sequence number, so no other event changes.
+   */
   onProgress<P extends ProtocolTypes>({ queue }: Engine<P>, untilUs: number): void {
     const { timeout, idleUs } = this;
     if (idleUs === 0 || timeout === null) return;
@@ -64,11 +62,20 @@ export class PendingRequest extends Connection {
     queue.add(this.timeout);
   }
 
-  onClose<P extends ProtocolTypes>({ queue }: Engine<P>): void {
-    if (this.timeout !== null) queue.remove(this.timeout);
+  handOver(sender: Address, messages: readonly Kinded[]): void {
+    if (sender === this.from && this.status !== 'arrived') this.isOrphan ||= messages.includes(this.message);
+    if (sender === this.to && this.reply !== null) this.isReplyHandedOver ||= messages.includes(this.reply);
   }
 
-  protected create(): PendingRequest {
-    return new PendingRequest(this.id, this.from, this.to, this.message, this.tag);
+  isHandedOver({ kind }: DataSegment): boolean {
+    return kind === REQUEST ? this.isOrphan : this.isReplyHandedOver;
+  }
+
+  countBuffered(): number {
+    return Number(this.status === 'waiting');
+  }
+
+  copy(): PendingRequest {
+    return Object.assign(new PendingRequest(this.id, this.from, this.to, this.message, this.tag), this);
   }
 }

@@ -56,14 +56,14 @@ export class RunningTimeouts<P extends ProtocolTypes> extends RunReader<P> {
     return !(connection instanceof Channel) || (connection.mayEnd && world.alive(connection.from));
   }
 
-  private isDelayed({ id, from, to, timeout, server, hasUndelivered }: PendingRequest): boolean {
+  private isDelayed({ id, from, to, timeout, server, status }: PendingRequest): boolean {
     if (timeout === null || !this.isOpen(id)) return false;
     if (timeout.bornUs < this.run.processes[to].startedAtUs) return true;
     if (this.obstacles === null) return false;
     const { stalled, cuts, delaysAny } = this.obstacles;
     if (stalled.has(from) || stalled.has(to)) return true;
     // A long poll has reached its server, and waits for no packet.
-    if (server === 'open' && !hasUndelivered) return false;
+    if (server === 'open' && status === 'arrived') return false;
     return delaysAny || cuts.some((sides) => sides.has(from) && sides.has(to) && sides.get(from) !== sides.get(to));
   }
 

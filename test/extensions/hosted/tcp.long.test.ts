@@ -46,11 +46,11 @@ describe.each([
   });
 
   test.each(['nothing', 'unreachable'])('stalls in a partition, and resumes in order (it answers: %s)', (answers) => {
-    expect(run(cut({ for: '10s', answers }), writeAt(2) + writeAt(12, "'y'"))).toEqual([[], ['14s x', '14s y']]);
+    expect(run(cut({ for: '10s', answers }), writeAt(2) + writeAt(12, "'y'"))).toEqual([[], ['14s xy']]);
   });
 
   test('stalls soon if only its acknowledgements are cut', () => {
-    expect(run(cut({ for: '10s', 'one-way': true }), writeAt(2) + writeAt(3, "'y'"))[1]).toEqual(['2s x', '15s y']);
+    expect(run(cut({ for: '10s', 'one-way': true }), writeAt(2) + writeAt(3, "'y'"))[1]).toEqual(['2s x', '14s y']);
   });
 
   test('leaves its last data to its host when it exits', () => {

@@ -35,6 +35,8 @@ export interface Flow {
   readonly deadlineMs: number;
   /** When its receiver starts, if that was not running at `startMs`; Infinity if it never does. */
   receiverStartsMs: number | null;
+  /** Its server had ended before it began. */
+  readonly hasNoServer?: true;
 }
 
 interface FlowState extends Flow {
@@ -43,6 +45,9 @@ interface FlowState extends Flow {
   onWire: number;
   endMs: number | null;
   isAborted: boolean;
+  /** When the sender of an aborted flow stops, and how much it has sent since the abort. */
+  stopMs: number;
+  inVain: number;
   stall: { probeMs: number; waitMs: number } | null;
   hasSenderExited: boolean;
 }
@@ -107,20 +112,27 @@ function isHostDown({ faults }: Setup, host: number, ms: number): boolean {
 
 function applyFaults(setup: Setup, flow: FlowState, ms: number): void {
   const { from, to, transport, stall } = flow;
+  const abort = (isByReceiver: boolean) => {
+    const unawareMs = transport === 'datagram' ? Infinity : LATENCY_MS;
+    flow.isAborted = true;
+    flow.stopMs = Math.min(flow.stopMs, isByReceiver && stall === null ? ms + unawareMs : ms);
+  };
+  if (flow.hasNoServer) abort(true);
   for (const { kind, from: process } of setup.faults.filter(({ atMs }) => atMs === ms && ms > flow.startMs)) {
     if (kind !== 'crash' && kind !== 'crashHost' && kind !== 'leave') continue;
     if (process === to && ms < (flow.receiverStartsMs ?? 0) && (kind !== 'crashHost' || isHostDown(setup, to, ms)))
       continue;
     if (process === from && kind === 'leave' && transport !== 'request') flow.hasSenderExited = true;
-    if (process === to || (process === from && (kind === 'crashHost' || !flow.hasSenderExited))) flow.isAborted = true;
+    if (process === to || (process === from && (kind === 'crashHost' || !flow.hasSenderExited))) abort(process === to);
   }
   // The receiver has missed the first packet.
-  if (ms === flow.receiverStartsMs && ms > flow.startMs + LATENCY_MS) flow.isAborted = true;
-  if (transport === 'datagram') flow.isAborted ||= passRate(setup, from, to, ms) === 0;
-  else if (ms >= flow.deadlineMs) flow.isAborted = true;
-  else if (stall === null || stall.probeMs === ms) {
+  if (ms === flow.receiverStartsMs && ms > flow.startMs + LATENCY_MS) abort(true);
+  const isOpen = passRate(setup, from, to, ms) > 0 && (transport === 'datagram' || passRate(setup, to, from, ms) > 0);
+  if (transport !== 'datagram' && ms >= flow.deadlineMs) abort(transport === 'reply');
+  if (transport === 'datagram' || flow.isAborted) {
+    if (!isOpen) abort(false);
+  } else if (stall === null || stall.probeMs === ms) {
     const waitMs = stall === null ? RTO_MS : 2 * stall.waitMs;
-    const isOpen = passRate(setup, from, to, ms) > 0 && passRate(setup, to, from, ms) > 0;
     flow.stall = isOpen ? null : { probeMs: ms + waitMs, waitMs };
   }
 }
@@ -133,13 +145,14 @@ export function runReference(setup: Setup, given: readonly Flow[], durationMs: n
       onWire: 0,
       endMs: null,
       isAborted: false,
+      stopMs: Infinity,
+      inVain: 0,
       stall: null,
       hasSenderExited: false,
     }),
   );
   for (let ms = 0; ms < durationMs; ms++) {
-    const current = () =>
-      flows.filter(({ startMs, endMs, isAborted }) => startMs <= ms && endMs === null && !isAborted);
+    const current = () => flows.filter(({ startMs, endMs, stopMs }) => startMs <= ms && endMs === null && ms < stopMs);
     for (const flow of current()) applyFaults(setup, flow, ms);
     // A flow that ends within the step leaves the rest of the step to the others.
     for (let restMs = 1; restMs > 0;) {
@@ -147,9 +160,14 @@ export function runReference(setup: Setup, given: readonly Flow[], durationMs: n
       const rates = fillLinks(setup, moving, ms);
       const goodput = (flow: Flow) =>
         rates.get(flow) * (flow.transport === 'datagram' ? 1 : passRate(setup, flow.from, flow.to, ms));
-      const partMs = Math.min(restMs, ...moving.map((flow) => (flow.bytes - flow.sent) / goodput(flow)));
+      const partMs = Math.min(restMs, ...moving.map((flow) => (flow.bytes - flow.sent - flow.inVain) / goodput(flow)));
       restMs -= partMs;
       for (const flow of moving) {
+        if (flow.isAborted) {
+          flow.inVain += goodput(flow) * partMs;
+          if (flow.sent + flow.inVain > flow.bytes - 1e-6) flow.stopMs = ms;
+          continue;
+        }
         flow.sent += goodput(flow) * partMs;
         flow.onWire += rates.get(flow) * partMs;
         if (flow.sent > flow.bytes - 1e-6) flow.endMs = ms + 1 - restMs;

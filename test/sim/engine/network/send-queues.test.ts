@@ -1,4 +1,4 @@
-/** A crash discards the packets that have not left. A message `n` has n bytes: 1,000 take 100 ms. */
+/** A crash or a partition stops the packets that have not left. A message `n` has n bytes: 1,000 take 100 ms. */
 import { describe, expect, test } from 'vitest';
 import { at, constant, does, type RunSpec, runToEnd, S, UDP } from '../../../support/engine/scripted-runs.ts';
 import { ask, echo, enter, inputsOf, tell, tellGroup } from '../../../support/engine/scripted-system.ts';
@@ -45,6 +45,26 @@ describe.each<[string, RunSpec]>([
     test('loses a reply, and only a live host resets the connection', () => {
       const actions = [does(0, 1, ask(0, echo(10), 3 * S)), { ...burst(tell(1, 1500)), atUs: 0.21 * S }, crash];
       expect(received(actions)).toEqual([kind === 'crash' ? '0.430 reset of 10 to 0' : '3.000 timeout of 10 to 0']);
+    });
+  });
+
+  describe.each([
+    ['datagrams', tell(1, 1000), {}, 7],
+    ['requests over UDP', ask(1, echo(1000), 3 * S), { requests: UDP }, 7],
+    ['ordered messages', { ...tell(1, 1000), name: 'ordered' }, {}, 10],
+  ])('with %s', (_, effect, network, afterHealing) => {
+    const cut = (ms: number, length?: string) => at(ms, 'partition', { between: [0, 1], for: length });
+    const count = (...actions: RunSpec['actions']) =>
+      received(actions, { network }).filter((line) => line.includes('echo')).length;
+
+    test('meets a partition when each of them leaves', () => {
+      expect(count(burst(effect), cut(350))).toBe(3);
+      expect(count(burst(effect), cut(350, '300ms'))).toBe(afterHealing);
+      expect(count(burst(effect), cut(350), at(450, 'crash', 0))).toBe(3);
+    });
+
+    test('passes one that was queued during a partition, and leaves after it', () => {
+      expect(count(burst(effect), cut(310, '50ms'), does(320, 0, effect))).toBe(11);
     });
   });
 

@@ -1,7 +1,7 @@
 /**
  * `net`, `dgram` and `dns` on the simulated network, written against Node's documentation.
  * `network.ts` is a node's interface, and `endpoint.ts` the flow control of a TCP socket.
- * Retransmission, resets and the effects of crashes are the engine's (`sim/engine/network/sockets.ts`).
+ * Retransmission, resets and the effects of crashes are the engine's (`sim/engine/network/tcp-streams.ts`).
  */
 import { borrowAll } from '../clone.ts';
 import { real } from '../outside.ts';

@@ -1,23 +1,8 @@
 /** Connections under faults. The links have 8 Mbit/s and 10 ms, so 10 MB and a handshake take 10.04 s. */
-import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { Engine } from '../../../../sim/engine/engine.ts';
-import { REPLY, REQUEST } from '../../../../sim/engine/event-kind.ts';
-import { Connection } from '../../../../sim/engine/network/connection.ts';
-import {
-  at,
-  constant,
-  does,
-  MS,
-  planFor,
-  type RunSpec,
-  runToEnd,
-  S,
-  UDP,
-} from '../../../support/engine/scripted-runs.ts';
+import { at, constant, does, type RunSpec, runToEnd, S, UDP } from '../../../support/engine/scripted-runs.ts';
 import { ask, echo, inputsOf } from '../../../support/engine/scripted-system.ts';
 import { who } from '../../../support/engine/selectors.ts';
-import { runs } from '../../../support/long.ts';
 
 const MB = 1_000_000;
 const BANDWIDTH = 8_000_000;
@@ -132,65 +117,14 @@ describe('an idle timeout of 1 s', () => {
   });
 });
 
-describe('several messages on one connection, with loss, reordering and a cut', () => {
-  class Stream extends Connection {
-    readonly received = { [REQUEST]: [], [REPLY]: [] };
-    onMessage(_engine, stage, message) {
-      this.received[stage].push(message);
-    }
-    onProgress() {}
-    onClose() {}
-  }
+test.each([
+  ['rto on a fast link', 10, '0.240 echoed'],
+  ['a round trip on a slow link', 400, '2.400 echoed'],
+])('a lost segment is sent again after %s', (_, ms, expected) => {
+  expect(outcome([cut(0, '1ms', { between: [0, 1] }), ping], { latency: constant(ms) })).toBe(expected);
+});
 
-  const anyWrites = fc.array(
-    fc.record({
-      stage: fc.constantFrom(REQUEST, REPLY),
-      bytes: fc.constantFrom(10, 1_000, 20_000),
-      pauseMs: fc.nat(30),
-    }),
-    { minLength: 4 },
-  );
-
-  function play(seed: number, writes, closes: boolean) {
-    const latency = { kind: 'uniform', lowUs: 0, highUs: 80 * MS } as const;
-    const requests = { transport: 'tcp', rtoUs: 10 * MS, retries: 30 } as const;
-    const network = { latency, requests, loss: 0.2, bandwidth: BANDWIDTH };
-    const engine = new Engine(
-      planFor({ seed: `${seed}`, network, durationUs: 900 * S, sampleUs: 900 * S, actions: [cut(150, '30ms')] }),
-      {},
-    );
-    const { connections, counters } = engine;
-    engine.begin();
-    const stream = new Stream(connections.table.reserveId(), 0, 1);
-    connections.table.add(stream);
-    connections.connect(stream);
-    while (stream.server === 'listening') engine.advance(Infinity, 1);
-    const written = { [REQUEST]: [], [REPLY]: [] };
-    for (const [index, { stage, bytes, pauseMs }] of writes.entries()) {
-      written[stage].push(echo(bytes + index));
-      connections.write(stream, stage, written[stage].at(-1));
-      engine.advance(engine.nowUs + pauseMs * MS, Infinity);
-    }
-    if (closes) connections.close(stream);
-    engine.advance(900 * S, Infinity);
-    return { written, received: stream.received, dropped: counters.dropped };
-  }
-
-  test('arrive once and in order, in both directions', async () => {
-    const property = fc.property(fc.nat(), anyWrites, (seed, writes) => {
-      const { written, received } = play(seed, writes, false);
-      expect(received).toEqual(written);
-    });
-    await fc.assert(property, { numRuns: runs(300) });
-  });
-
-  test('arrive without a gap, or are dropped, if the client closes', async () => {
-    const property = fc.property(fc.nat(), anyWrites, (seed, writes) => {
-      const { written, received, dropped } = play(seed, writes, true);
-      for (const stage of [REQUEST, REPLY])
-        expect(received[stage]).toEqual(written[stage].slice(0, received[stage].length));
-      expect(received[REQUEST].length + received[REPLY].length + dropped).toBe(writes.length);
-    });
-    await fc.assert(property, { numRuns: runs(300) });
-  });
+test('the round trip includes the latency that a fault adds', () => {
+  const slow = at(0, 'degrade', { latency: '390ms' });
+  expect(outcome([slow, cut(0, '1ms', { between: [0, 1] }), ping])).toBe('2.400 echoed');
 });
