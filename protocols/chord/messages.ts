@@ -113,6 +113,8 @@ export interface Store extends WithContents {
    * hand-overs): it takes them.
    */
   readonly forOwner: boolean;
+  /** The receiver has the contents already, which came slowly. The sender now waits `transferTimeout` for each copy. */
+  readonly wasSent?: true;
   /** A client's upload: it replaces any version that the receiver has. */
   readonly replaces?: boolean;
   /** The sender is leaving. */

@@ -135,6 +135,8 @@ export interface Transfers {
     readonly number: number;
     readonly to: Address | null;
     readonly files: readonly SharedFile[];
+    /** A transfer that was expected to be short is a bulk transfer once it outlasts its idle timeout. */
+    readonly bulkFromUs: number;
   }[];
   /** The uploads that it has acknowledged, although it is still making their replicas. */
   readonly answered: readonly RequestId[];

@@ -71,10 +71,12 @@ export type Copying = {
   readonly holders: number;
   /** The peers that it has not asked yet, in order of preference. */
   readonly rest: readonly Peer[];
+  /** The files came over a slow link, so the next one may be slow too. */
+  readonly isSlow?: true;
 } & (
   | /** One successor gets the files and passes them on. Only the owner has a `dueUs`. */
   { readonly kind: 'chain'; readonly first: Address; readonly dueUs: number | null }
-  /** The owner sends each copy itself, and acknowledges at `dueUs` at the latest. */
+  /** The peer sends each copy itself, and acknowledges at `dueUs` at the latest. */
   | { readonly kind: 'direct'; readonly dueUs: number }
 );
 

@@ -1,9 +1,9 @@
 /** Which defaults of Chord follow from other settings, and which settings a run does not use. */
-import type { ConfigureSetup, SettingNotes } from '../../../sim/protocol.ts';
+import type { SettingNotes } from '../../../sim/protocol.ts';
 import { explainUnused } from '../../common/setting-notes.ts';
-import { type ChordConfig, type ChordSettings, DEFAULT_REPLICAS } from './config.ts';
+import { type ChordConfig, DEFAULT_REPLICAS } from './config.ts';
 
-export function explainSettings(config: ChordConfig, _: ChordSettings, setup: ConfigureSetup): SettingNotes {
+export function explainSettings(config: ChordConfig): SettingNotes {
   const { traits, replicas, recursive } = config;
   const hasLateJoins =
     config.start === 'staggered' || Object.values(config.participants).some(({ via }) => via !== null);
@@ -13,7 +13,7 @@ export function explainSettings(config: ChordConfig, _: ChordSettings, setup: Co
     from: replicas < DEFAULT_REPLICAS ? 'config.successors' : null,
   };
   return {
-    defaults: [...(traits.replicates ? [ofReplicas] : []), explainTransferTimeout(config, setup)],
+    defaults: [...(traits.replicates ? [ofReplicas] : []), explainTransferTimeout(config)],
     unused: {
       ...explainUnused('not in this variant', {
         successors: !traits.keepsSuccessorList,
@@ -36,9 +36,8 @@ export function explainSettings(config: ChordConfig, _: ChordSettings, setup: Co
   };
 }
 
-function explainTransferTimeout(config: ChordConfig, { limitsBandwidth }: ConfigureSetup) {
+function explainTransferTimeout(config: ChordConfig) {
   const setting = { key: 'transferTimeout', value: config.transferTimeoutUs, isDuration: true };
   if (config.expectsSlowLinks || config.bandwidth !== null) return { ...setting, from: 'the bandwidth' };
-  if (limitsBandwidth) return { ...setting, from: 'a fault that limits the bandwidth' };
   return { ...setting, value: config.rpcTimeoutUs, from: null };
 }

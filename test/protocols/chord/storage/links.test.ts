@@ -37,11 +37,29 @@ describe.each([
 
 const DEGRADED = 'faults: { at: 1s, degrade: { bandwidth: 8Mbit/s } }';
 
-test.each(['network: { bandwidth: 8Mbit/s }', DEGRADED])('with %s, each copy is one more transfer', (limit) => {
-  expect(run(limit, 3).upload).toEqual({ verdict: 'correct', seconds: 15 });
+// The uploader learns of a fault only from the owner, which costs one more request.
+test.each([
+  ['network: { bandwidth: 8Mbit/s }', 15],
+  [DEGRADED, 16],
+])('with %s, each copy is one more transfer', (limit, seconds) => {
+  expect(run(limit, 3).upload).toEqual({ verdict: 'correct', seconds });
 });
 
 test('so is the hand-over to a newcomer, but not a message that only names the file', () => {
   const { counters } = run('network: { bandwidth: 8Mbit/s }\nfaults: [ { at: 20s, join: { id: 110 } } ]');
   expect(Math.floor(counters.bytes / 5_000_000)).toBe(3);
+});
+
+test('a peer that learns of a limit only from its transfers sends each copy once, although repair runs', () => {
+  const { counters } = simulate(chord, {
+    duration: '2m',
+    config: { idBits: 8, ids: [10, 70, 130, 200], replicas: 3, repair: '2s' },
+    faults: [
+      { at: '1s', degrade: { bandwidth: '8Mbit/s' } },
+      { at: '1m', crash: '200' },
+    ],
+    script: [{ at: '5s', upload: { node: '10', file: 'film', key: 100, size: '5MB' } }],
+  }).finish().simulation;
+  // Three copies, and one for the peer that replaces the crashed holder.
+  expect(Math.floor(counters.bytes / 5_000_000)).toBe(4);
 });
