@@ -1,11 +1,13 @@
 /** The scenario editor: the text with its diagnostics, and its run beside it. */
 
-import type { EditorView } from '@codemirror/view';
-import { Fragment, type KeyboardEvent, useCallback, useEffect, useRef, useState } from 'react';
+import type { EditorView, ViewUpdate } from '@codemirror/view';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
+import { Fragment, type KeyboardEvent, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { RunData } from '../../../../player/recording/run-data.ts';
-import { decodeText } from '../../../../sim/files/text.ts';
+import { createDecoder, decodeText } from '../../../../sim/files/text.ts';
 import { Confirm } from '../components/confirm.tsx';
+import { Dialog } from '../components/dialog.tsx';
 import { useDrop } from '../components/drop.ts';
 import { FileProblem, openInRunPage } from '../components/dropped-run.tsx';
 import { useUnloadWarning } from '../components/unload.ts';
@@ -14,6 +16,8 @@ import { language, t } from '../language/t.ts';
 import { hasRun } from '../open-file.ts';
 import type { Assistant } from './assistant.ts';
 import { Diagnostics } from './diagnostics.tsx';
+import { LastEdit } from './last-edit.ts';
+import { applyChanges, toPlainText } from './line-ends.ts';
 import { Settings } from './settings.tsx';
 import { createTextView, goTo, replaceText, underline } from './text-view.ts';
 import { Toolbar } from './toolbar.tsx';
@@ -38,20 +42,23 @@ interface ShownRun extends Pick<Validation, 'run' | 'fragment'> {
 }
 
 export function Editor({ initial, assistant }: EditorProps) {
-  const [run, setRun] = useState(initial);
+  // With the line ends of its file.
+  const [written, setWritten] = useState(initial);
+  const run = useMemo(() => withText(written, toPlainText(written.scenario.text)), [written]);
+  const setEdits = ({ seed, overrides }: RunData) => setWritten((last) => ({ ...last, seed, overrides }));
   // What was opened or saved last. Null after a reload with unsaved work.
   const [saved, setSaved] = useState(() => (wasUnsaved() ? null : initial));
-  const isUnsaved = saved === null || !isSame(run, saved);
+  const isUnsaved = saved === null || !isSame(written, saved);
   useUnloadWarning(isUnsaved);
-  useRunInUrl(run, isUnsaved);
+  useRunInUrl(written, isUnsaved);
   const [waiting, setWaiting] = useState<Scenario | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
+  const [saveProblem, setSaveProblem] = useState<string | null>(null);
   const [shown, setShown] = useState<ShownRun | null>(null);
   const [tab, setTab] = useState<'text' | 'run'>('text');
   const view = useRef<EditorView>(null);
   const validation = useValidation(assistant, run);
   const diagnostics = validation?.diagnostics ?? [];
-  const { scenario } = run;
   const isCurrent = shown?.run === run || shown?.fragment === validation?.fragment;
 
   const show = useCallback(({ run, fragment }: Validation) => {
@@ -77,8 +84,8 @@ export function Editor({ initial, assistant }: EditorProps) {
 
   const replace = (scenario: Scenario) => {
     const next = { ...run, scenario, seed: null, overrides: [] };
-    if (view.current !== null) replaceText(view.current, scenario.text);
-    setRun(next);
+    if (view.current !== null) replaceText(view.current, toPlainText(scenario.text));
+    setWritten(next);
     setSaved(next);
     setShown(null);
   };
@@ -93,18 +100,31 @@ export function Editor({ initial, assistant }: EditorProps) {
   useDrop(open);
 
   const save = async (name: string) => {
-    // The text is saved even if the worker has stopped.
-    const text = await assistant.call({ kind: 'exportScenario', run }).catch(() => scenario.text);
-    download(name, new Blob([text], { type: 'application/yaml' }));
-    setSaved(run);
+    const write = (text: string) => download(name, new Blob([text], { type: 'application/yaml' }));
+    const hasEdits = written.seed !== null || written.overrides.length > 0;
+    try {
+      write(hasEdits ? await assistant.call({ kind: 'exportScenario', run: written }) : written.scenario.text);
+      setSaved(written);
+    } catch (error) {
+      write(written.scenario.text);
+      setSaveProblem((error as Error).message);
+    }
   };
 
   const host = useCallback(
     (element: HTMLDivElement) => {
-      // At once, because the next key may run or save this text.
-      const change = (text: string) =>
-        flushSync(() => setRun((last) => ({ ...last, scenario: { ...last.scenario, text } })));
-      const created = createTextView(element, initial.scenario.text, assistant, change);
+      const text = toPlainText(initial.scenario.text);
+      const lastEdit = new LastEdit(text);
+      const change = ({ startState, state, changes }: ViewUpdate) => {
+        const keepEdits = lastEdit.follow(state.doc.toString());
+        const update = (last: RunData) => ({
+          ...withText(last, applyChanges(last.scenario.text, startState.doc, changes)),
+          ...keepEdits(last),
+        });
+        // At once, because the next key may run or save this text.
+        flushSync(() => setWritten(update));
+      };
+      const created = createTextView(element, text, assistant, change);
       view.current = created;
       return () => created.destroy();
     },
@@ -133,9 +153,9 @@ export function Editor({ initial, assistant }: EditorProps) {
             run={run}
             valid={diagnostics.length === 0 ? (validation?.run ?? null) : null}
             assistant={assistant}
-            onChange={setRun}
+            onChange={setEdits}
           />
-          <Settings run={run} onChange={setRun} />
+          <Settings run={run} onChange={setEdits} />
         </div>
         <div className={isCurrent ? 'result' : 'result old'}>
           {shown === null ? (
@@ -163,6 +183,11 @@ export function Editor({ initial, assistant }: EditorProps) {
         </div>
       </main>
       {problem !== null && <FileProblem problem={problem} onClose={() => setProblem(null)} />}
+      {saveProblem !== null && (
+        <Dialog title={t('Only the text was saved')} onClose={() => setSaveProblem(null)}>
+          <p>{t('The file lacks the seed and the changed settings: {reason}', { reason: saveProblem })}</p>
+        </Dialog>
+      )}
       {waiting !== null && (
         <Confirm
           title={t('Replace your text with {file}?', { file: waiting.file })}
@@ -177,6 +202,8 @@ export function Editor({ initial, assistant }: EditorProps) {
   );
 }
 
+const withText = (run: RunData, text: string): RunData => ({ ...run, scenario: { ...run.scenario, text } });
+
 /** Whether "Save" would write the same file. */
 const isSame = (a: RunData, b: RunData) =>
   a.scenario.text === b.scenario.text &&
@@ -186,7 +213,11 @@ const isSame = (a: RunData, b: RunData) =>
 /** @throws Error if the file has no text. */
 async function readScenario(file: File): Promise<Scenario> {
   try {
-    return { file: file.name, text: decodeText(new Uint8Array(await file.arrayBuffer())) };
+    const bytes = new Uint8Array(await file.arrayBuffer());
+    // This refuses what is no text, but would also change the line ends.
+    decodeText(bytes);
+    const mark = getBOMEncoding(bytes) === null ? '' : '\ufeff';
+    return { file: file.name, text: mark + createDecoder(bytes).decode(bytes) };
   } catch (error) {
     throw new Error(`${file.name}: ${(error as Error).message}`);
   }

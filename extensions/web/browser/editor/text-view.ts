@@ -9,14 +9,19 @@ import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, indentOnInput } from '@codemirror/language';
 import { nextDiagnostic, setDiagnostics } from '@codemirror/lint';
 import { EditorState, Prec } from '@codemirror/state';
-import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view';
+import { drawSelection, EditorView, keymap, lineNumbers, type ViewUpdate } from '@codemirror/view';
 import { t } from '../language/t.ts';
 import type { Diagnostic } from '../worker/editor/service.ts';
 import type { Assistant } from './assistant.ts';
 import { completionSource, hoverHelp, keepTypedText } from './help.ts';
 import { editorTheme } from './theme.ts';
 
-export function createTextView(host: Element, text: string, assistant: Assistant, onChange: (text: string) => void) {
+export function createTextView(
+  host: Element,
+  text: string,
+  assistant: Assistant,
+  onChange: (update: ViewUpdate) => void,
+) {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
   return new EditorView({
     doc: text,
@@ -38,7 +43,7 @@ export function createTextView(host: Element, text: string, assistant: Assistant
       EditorView.lineWrapping,
       EditorView.contentAttributes.of(() => ({ 'aria-label': t('Scenario') })),
       EditorView.updateListener.of((update) => {
-        if (update.docChanged) onChange(update.state.doc.toString());
+        if (update.docChanged) onChange(update);
       }),
       editorTheme,
     ],

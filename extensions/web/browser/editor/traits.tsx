@@ -1,5 +1,5 @@
 /** The traits of the scenario's system, as switches. To fix a bug, the user has to find the right one. */
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { RunData } from '../../../../player/recording/run-data.ts';
 import { t } from '../language/t.ts';
 import type { TraitSwitch } from '../worker/editor/service.ts';
@@ -14,11 +14,7 @@ interface TraitsProps {
 }
 
 export function Traits({ run, valid, assistant, onChange }: TraitsProps) {
-  // The user's last word counts: a trait that is written into the text replaces its switch.
-  const traits = useTraits(assistant, valid, (names) => {
-    const overrides = run.overrides.filter((edit) => !names.some((name) => edit.startsWith(`traits.${name}=`)));
-    if (overrides.length < run.overrides.length) onChange({ ...run, overrides });
-  });
+  const traits = useTraits(assistant, valid);
   if (traits.length === 0) return null;
   const flip = ({ name, isOn }: TraitSwitch, wanted: boolean) => {
     const others = run.overrides.filter((edit) => !edit.startsWith(`traits.${name}=`));
@@ -41,22 +37,11 @@ export function Traits({ run, valid, assistant, onChange }: TraitsProps) {
   );
 }
 
-/** @param onWritten gets the names of the traits that the text has gained, or whose values it has changed. */
-function useTraits(
-  assistant: Assistant,
-  run: RunData | null,
-  onWritten: (names: readonly string[]) => void,
-): readonly TraitSwitch[] {
+function useTraits(assistant: Assistant, run: RunData | null): readonly TraitSwitch[] {
   const [traits, setTraits] = useState<readonly TraitSwitch[]>([]);
-  const update = useEffectEvent((next: readonly TraitSwitch[]) => {
-    const isNew = ({ name, isOn }: TraitSwitch) =>
-      traits.some((old) => old.name === name && (!old.isWritten || old.isOn !== isOn));
-    onWritten(next.filter((trait) => trait.isWritten && isNew(trait)).map(({ name }) => name));
-    setTraits(next);
-  });
   useEffect(() => {
     // The list of errors says what is wrong with a scenario.
-    if (run !== null) assistant.call({ kind: 'listTraits', run }).then(update, () => {});
+    if (run !== null) assistant.call({ kind: 'listTraits', run }).then(setTraits, () => {});
   }, [assistant, run]);
   return traits;
 }

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { type CheckChange, isBad, isGood } from '../../../../player/lesson/verdict.ts';
 import type { RunData } from '../../../../player/recording/run-data.ts';
 import { formatCheckStatus } from '../components/check-status.ts';
+import { Fingerprint } from '../components/fingerprint.tsx';
 import { t, tRun } from '../language/t.ts';
 import type { EditorVerdict, VerdictRequest } from '../worker/editor/verdict.ts';
 import { WorkerClient } from '../worker-client.ts';
@@ -13,7 +14,12 @@ export function Verdict({ run, before }: VerdictRequest) {
     <div className="run-verdict" role="status" aria-busy={verdict === null}>
       {verdict === null && <p>{t('Checking the whole run …')}</p>}
       {verdict instanceof Error && <p>{t('The run was not checked: {reason}', { reason: verdict.message })}</p>}
-      {verdict !== null && !(verdict instanceof Error) && <Findings {...verdict} />}
+      {verdict !== null && !(verdict instanceof Error) && (
+        <>
+          <Findings {...verdict} />
+          <Fingerprint value={verdict.fingerprint} />
+        </>
+      )}
     </div>
   );
 }

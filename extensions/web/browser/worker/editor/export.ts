@@ -29,12 +29,17 @@ const NO_EDITS: Edits = { overrides: [], seed: undefined };
 
 export function exportScenario({ run: { scenario, seed, overrides } }: { readonly run: RunData }): string {
   if (seed === null && overrides.length === 0) return scenario.text;
+  const text = scenario.text.replace(/^\ufeff/, '');
+  const mark = text === scenario.text ? '' : '\ufeff';
   // `007` is another seed than 7, so it stays a text.
   const edits = {
     overrides,
     seed: seed !== null && /^(0|[1-9]\d{0,14})$/.test(seed) ? Number(seed) : (seed ?? undefined),
   };
-  return tryToEdit(scenario.text, edits) ?? editSections(scenario.text, edits);
+  const edited = tryToEdit(text, edits) ?? editSections(text, edits);
+  // What is written again has LF, whatever the file had.
+  const hasOnlyCrLf = text.includes('\r\n') && !/(^|[^\r])\n/.test(text);
+  return mark + (hasOnlyCrLf ? edited.replace(/\r?\n/g, '\r\n') : edited);
 }
 
 /** Null if the text has a syntax error. */

@@ -1,6 +1,5 @@
 /** The requests of the scenario editor. The worker has the loader and the schema. */
 
-import { parseDocument } from 'yaml';
 import type { RunData } from '../../../../../player/recording/run-data.ts';
 import { shortProblemText } from '../../../../../sim/scenario/errors/problem.ts';
 import { scenarioJsonSchema } from '../../../../../sim/scenario/language/json-schema.ts';
@@ -23,8 +22,6 @@ interface TextPosition {
 }
 
 export function diagnose({ run }: { readonly run: RunData }, state: WorkerState): readonly Diagnostic[] {
-  // The schema is slow to build, and completion needs it as soon as the user types.
-  setTimeout(getSchema, 0, state);
   const { scenario, seed, overrides } = run;
   const options = { file: scenario.file, systems: state.systems, overrides, ...(seed === null ? {} : { seed }) };
   const loaded = loadScenario(scenario.text, { ...options, byHand: true });
@@ -41,8 +38,6 @@ export interface TraitSwitch {
   readonly name: string;
   /** By the scenario's text, without the overrides of traits. */
   readonly isOn: boolean;
-  /** Whether the text names it. Otherwise it comes from the variant. */
-  readonly isWritten: boolean;
 }
 
 /** The traits of the scenario's system that are on or off. */
@@ -50,10 +45,7 @@ export function listTraits({ run }: { readonly run: RunData }, { systems }: Work
   const overrides = run.overrides.filter((edit) => !edit.startsWith('traits.'));
   const loaded = loadScenario(run.scenario.text, { file: run.scenario.file, systems, overrides });
   const traits = Object.entries((loaded.ok && loaded.plan.configInputs?.traits) || {});
-  const document = parseDocument(run.scenario.text);
-  return traits.flatMap(([name, isOn]) =>
-    typeof isOn === 'boolean' ? { name, isOn, isWritten: document.hasIn(['traits', name]) } : [],
-  );
+  return traits.flatMap(([name, isOn]) => (typeof isOn === 'boolean' ? { name, isOn } : []));
 }
 
 export function complete({ text, offset }: TextPosition, state: WorkerState): Completions | null {

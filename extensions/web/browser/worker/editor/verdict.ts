@@ -20,6 +20,8 @@ import { loadRun } from '../load.ts';
 import type { Systems, WorkerState } from '../state.ts';
 
 export interface EditorVerdict {
+  /** Of the whole run. */
+  readonly fingerprint: string;
   /** `before` is null in each if the run is the one that the editor began with. */
   readonly checks: readonly CheckChange[];
   /** If something is fixed: the keys of the scenario that have changed besides the protocol. */
@@ -40,20 +42,29 @@ export interface VerdictRequest {
 }
 
 export function judgeEdit({ run, before }: VerdictRequest, { systems }: Pick<WorkerState, 'systems'>): EditorVerdict {
-  const checks = compareChecks(before === null ? [] : runChecks(before, systems), runChecks(run, systems));
+  const simulation = runToEnd(run, systems);
+  const { fingerprint } = simulation;
+  const checks = compareChecks(before === null ? [] : runChecks(before, systems), listChecks(simulation));
   const fixed = checks.filter((check) => isBad(check.before) && isGood(check.now)).map(({ id }) => id);
-  if (before === null || fixed.length === 0) return { checks, otherChanges: [], seeds: null };
+  if (before === null || fixed.length === 0) return { fingerprint, checks, otherChanges: [], seeds: null };
   const { seed } = loadRun(run, systems).plan;
   const seeds = ['1', '2', '3', '4', '5'].filter((each) => each !== seed).slice(0, OTHER_SEEDS);
   const violates = ({ id, status }: Check) => isBad(status) && fixed.includes(id);
   const violating = seeds.find((each) => runChecks({ ...run, seed: each }, systems).some(violates)) ?? null;
-  return { checks, otherChanges: listOtherChanges(before, run), seeds: { tried: seeds.length, violating } };
+  return {
+    fingerprint,
+    checks,
+    otherChanges: listOtherChanges(before, run),
+    seeds: { tried: seeds.length, violating },
+  };
 }
 
-function runChecks(run: RunData, systems: Systems): readonly Check[] {
+const runChecks = (run: RunData, systems: Systems): readonly Check[] => listChecks(runToEnd(run, systems));
+
+function runToEnd(run: RunData, systems: Systems): Simulation {
   const simulation = new Simulation(loadRun(run, systems).plan);
   simulation.runUntil(simulation.plan.durationUs);
-  return listChecks(simulation);
+  return simulation;
 }
 
 function listOtherChanges(...runs: readonly [RunData, RunData]): readonly string[] {
