@@ -61,7 +61,7 @@ export function BookmarkDialog({ page, act, onClose }: Props) {
         <form id={form} className="bookmark-form" onSubmit={submit}>
           {page.bookmarksHere.map(({ index, text }) => (
             <p key={index}>
-              {deleted.includes(index) ? <del>{text}</del> : t('Already here: {title}', { title: text })}{' '}
+              <Listed title={text} isEdited={index === edited?.index} isDeleted={deleted.includes(index)} />{' '}
               {page.editableBookmarks
                 .filter((each) => each.index === index && index !== edited?.index && !deleted.includes(index))
                 .map((each) => (
@@ -116,4 +116,16 @@ export function BookmarkDialog({ page, act, onClose }: Props) {
       )}
     </>
   );
+}
+
+interface ListedProps {
+  readonly title: string;
+  /** Whether the fields are those of this bookmark. */
+  readonly isEdited: boolean;
+  readonly isDeleted: boolean;
+}
+
+function Listed({ title, isEdited, isDeleted }: ListedProps) {
+  if (isDeleted) return <del>{title}</del>;
+  return isEdited ? <b>{t('You are editing: {title}', { title })}</b> : t('Already here: {title}', { title });
 }

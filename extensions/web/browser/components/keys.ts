@@ -4,8 +4,8 @@ import { useEffect, useEffectEvent, useRef } from 'react';
 const TEXT_FIELDS = 'textarea, input:not([type=checkbox], [type=radio], [type=range])';
 /** A slider uses the arrows, but not the space bar. */
 const SPACE_FIELDS = 'input:not([type=range]), textarea, select';
-/** The space bar presses these. */
-const BUTTONS = 'button, summary';
+/** The space bar presses these. A menu that only got the focus back after a choice does not count. */
+const BUTTONS = 'button, summary:not([data-has-chosen])';
 
 /** Global keyboard shortcuts. They are off while a form field has the focus, and for a key that the focused element uses. */
 export function useKeys(keys: Readonly<Record<string, (() => void) | undefined>>): void {

@@ -1,5 +1,5 @@
 /** A menu of the header. Escape closes it, and so does a click or the focus beside it. */
-import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
+import { type MouseEvent, type KeyboardEvent as ReactKeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 
 interface MenuProps {
   readonly name: ReactNode;
@@ -16,7 +16,7 @@ export function Menu({ name, label, className = '', children }: MenuProps) {
       if (event.key !== 'Escape' || menu.current?.open !== true || document.querySelector('dialog[open]')) return;
       // Otherwise the same Escape would also close an open explanation.
       event.stopPropagation();
-      closeMenu(menu.current);
+      closeMenu(menu.current, false);
     };
     const onLeave = ({ target }: Event) => {
       if (menu.current?.contains(target as Node) === false) menu.current.open = false;
@@ -30,7 +30,10 @@ export function Menu({ name, label, className = '', children }: MenuProps) {
   }, []);
   return (
     <details className={`menu ${className}`.trim()} ref={menu}>
-      <summary aria-label={label}>{name}</summary>
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: a summary is a button */}
+      <summary aria-label={label} onKeyUp={forgetChoice}>
+        {name}
+      </summary>
       <div>{children}</div>
     </details>
   );
@@ -48,10 +51,17 @@ export function MenuItem({ text, does }: { readonly text: string; readonly does:
   );
 }
 
-/** Closes the menu that has this element, and gives its name the focus. */
-export function closeMenu(inside: Element): void {
+/** A user who comes to the menu with Tab wants to open it. */
+function forgetChoice({ key, currentTarget }: ReactKeyboardEvent): void {
+  if (key === 'Tab') currentTarget.removeAttribute('data-has-chosen');
+}
+
+/** Closes the menu that has this element, and gives its name the focus. After a choice, the space bar is for the run. */
+export function closeMenu(inside: Element, hasChosen = true): void {
   const menu = inside.closest('details');
   if (menu === null) return;
   menu.open = false;
-  menu.querySelector('summary')?.focus();
+  const summary = menu.querySelector('summary');
+  summary?.toggleAttribute('data-has-chosen', hasChosen);
+  summary?.focus();
 }

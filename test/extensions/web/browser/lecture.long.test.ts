@@ -119,10 +119,12 @@ test.skipIf(executablePath === undefined)('no note is lost unseen, by a reload o
   await soon(async () => expect(await asksToStay(page)).toBe(false));
 
   const button = (name: string) => page.getByRole('dialog').getByRole('button', { name, exact: true });
-  const listed = page.getByRole('dialog').getByText(/^Already here/);
+  const listed = page.getByRole('dialog').locator('p', { hasText: /^(Already here|You are editing)/ });
   const remove = () => listed.filter({ hasText: 'Who notices?' }).getByRole('button', { name: 'Delete' }).click();
   await page.keyboard.press('b');
   await page.getByLabel('Title').waitFor();
+  const edited = await page.getByLabel('Question').inputValue();
+  expect(await page.getByText(/^You are editing/).allTextContents()).toEqual([expect.stringContaining(edited)]);
   for (const key of ['Tab', 'Tab', 'Tab']) await page.keyboard.press(key);
   expect(await page.locator(':focus').textContent()).toBe('Done');
   await remove();
@@ -250,4 +252,21 @@ test.skipIf(executablePath === undefined)('a lecture opens without the answers t
   await open(tab, await written('lectures/chord-replicas', folder));
   await tab.page.getByText('A recorded lecture').first().waitFor();
   expect(await tab.page.locator('body').innerText()).not.toMatch(/old version|goes to 38|stale/);
+});
+
+test.skipIf(executablePath === undefined)('after a choice in a menu by keyboard, the space bar plays', async () => {
+  const tab = await newTab(await sharedBrowser());
+  const { page } = tab;
+  await open(tab, await written('lectures/chord-crash', folder));
+  const menu = page.getByRole('banner').getByText('File', { exact: true });
+  const save = page.getByRole('button', { name: 'Save as an HTML file' });
+  await menu.press('Space');
+  await Promise.all([page.waitForEvent('download'), save.press('Enter')]);
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).press('Escape');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await page.keyboard.press('Space');
+  await page.getByText('A recorded lecture').waitFor({ state: 'detached' });
+  expect(await save.isVisible()).toBe(false);
+  for (const key of ['Shift+Tab', 'Tab', 'Space']) await page.keyboard.press(key);
+  await save.waitFor();
 });
