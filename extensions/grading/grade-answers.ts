@@ -1,7 +1,8 @@
 /** Grades a student's answers. The lesson must be the teacher's, not the copy in the submission. */
 
 import { exercisePanel } from '../../player/lesson/exercise.ts';
-import { findRightAnswer, type Lesson, type LessonPart, partNumber, questionAt } from '../../player/lesson/lesson.ts';
+import { findRightAnswer, type Lesson, type LessonPart, questionAt } from '../../player/lesson/lesson.ts';
+import { partNumber } from '../../player/lesson/parts.ts';
 import { sumOf } from '../../sim/base/collections.ts';
 import type { Exercise } from '../../sim/recording/lesson/course.ts';
 import type { SettingValues, StudentProgress } from '../../sim/recording/lesson/progress.ts';

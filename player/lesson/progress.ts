@@ -8,6 +8,7 @@ import type { HiddenPart } from '../../sim/recording/recording.ts';
 import {
   hiddenAt,
   initialLessonState,
+  isRestartElsewhere,
   type Lesson,
   type LessonAction,
   type LessonState,
@@ -90,8 +91,9 @@ export function advanceLesson(at: LessonProgress, action: LessonAction): LessonT
   if (kind === 'next' && nextActionFor(lesson, before) === 'an attempt')
     return { progress: { ...at, trying: 0 }, startsAttempt: true };
   const state = lessonReducer(lesson, before, action);
-  const progress = { ...at, state, trying: kind === 'tried' ? null : at.trying };
-  if (state.stop === before.stop && kind !== 'goTo') return { progress };
+  const isRestart = isRestartElsewhere(lesson, before, action);
+  const progress = { ...at, state, trying: kind === 'tried' || isRestart ? null : at.trying };
+  if (state.stop === before.stop && kind !== 'goTo' && !isRestart) return { progress };
   const plays = kind === 'next';
   return { progress: { ...progress, from: plays ? before.stop : state.stop }, target: { stop: state.stop, plays } };
 }

@@ -20,9 +20,11 @@ export function serializeProgress(kept: { readonly format?: unknown }, id: strin
  * @param before what this window had when it opened, or saved last.
  */
 export function mergeProgress(stored: StudentProgress, before: StudentProgress, now: StudentProgress): StudentProgress {
-  const hasStartedAgain = now.seed !== before.seed || !includes(now, before);
-  if (hasStartedAgain || includes(now, stored)) return now;
-  // The other window has started again. Typed answers for two seeds cannot stand together.
+  if (hasStartedAgain(before, now)) return now;
+  // The other window has started again, perhaps for another student.
+  if (hasLess(stored, before)) return stored;
+  if (includes(now, stored)) return now;
+  // Typed answers for two seeds cannot stand together.
   if (stored.seed !== now.seed) return stored;
   // If both windows have answered a question, the answer that was stored first counts.
   const added = Object.entries(now.answers).filter(([stop, given]) => startsWith(given, stored.answers[stop] ?? []));
@@ -33,6 +35,14 @@ export function mergeProgress(stored: StudentProgress, before: StudentProgress, 
     isDone: stored.isDone || now.isDone,
   };
 }
+
+/** Progress only grows, unless the student starts again. */
+export const hasStartedAgain = (before: StudentProgress, now: StudentProgress): boolean =>
+  now.seed !== before.seed || !includes(now, before);
+
+/** Two windows may give different answers, but only "Start again" removes one. */
+const hasLess = (now: StudentProgress, before: StudentProgress): boolean =>
+  now.tries.length < before.tries.length || Object.keys(before.answers).some((stop) => !(stop in now.answers));
 
 const startsWith = (list: readonly unknown[], start: readonly unknown[]): boolean =>
   JSON.stringify(list.slice(0, start.length)) === JSON.stringify(start);

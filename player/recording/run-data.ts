@@ -21,6 +21,8 @@ export interface RunData {
   readonly explanations?: readonly PreparedExplanation[];
   /** All parts of a lesson that has several, in order. They count only while `recording` is one of them. */
   readonly parts?: readonly PartData[] | undefined;
+  /** For a submission: the part of its lesson to show, in place of the one that it came from. */
+  readonly part?: number;
   /** If it is there, the page shows the runs of one of these side by side, and the user chooses which. */
   readonly experiments?: readonly ExperimentData[];
 }

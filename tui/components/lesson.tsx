@@ -3,6 +3,7 @@
 import { Box } from 'ink';
 import type { ExercisePanel } from '../../player/lesson/exercise.ts';
 import { currentExercise, lessonPanel, nextActionFor } from '../../player/lesson/lesson.ts';
+import { locatePart } from '../../player/lesson/parts.ts';
 import { type LessonProgress, stopBeingAnswered } from '../../player/lesson/progress.ts';
 import {
   codeLines,
@@ -60,6 +61,11 @@ export function Lesson(props: PanelProps) {
 }
 
 function progressText(progress: LessonProgress): string {
+  const part = locatePart(progress.lesson);
+  return `${part === null ? '' : `part ${part.n} of ${part.all}, `}${stepText(progress)}`;
+}
+
+function stepText(progress: LessonProgress): string {
   const { state, lesson } = progress;
   if (state.isOver) return lesson.exercise === null ? 'the end' : 'the exercise';
   return `${stopBeingAnswered(progress) === null ? '' : 'to '}step ${state.stop + 1} of ${lesson.stops.length}`;

@@ -14,6 +14,8 @@ import { followTheme } from './components/theme.tsx';
 import { isEmbedded, site, version } from './hosting.ts';
 import { drawInLanguage } from './language/choice.ts';
 import { t } from './language/t.ts';
+import { resumeLesson } from './lesson/next.tsx';
+import { followOtherTabs } from './lesson/progress.ts';
 import { decodeRun, LinkTooLargeError } from './link.ts';
 import { autoplay } from './play/autoplay.ts';
 import { applyUrlOverrides } from './play/url.ts';
@@ -52,6 +54,7 @@ async function start(): Promise<void> {
   const show = (run: RunData) => {
     const session = new RemoteSession(workerUrl, run);
     draw(() => <Page session={session} />);
+    followOtherTabs(session);
     if (!isEmbedded) autoplay(session);
     return session;
   };
@@ -76,7 +79,7 @@ async function start(): Promise<void> {
       addEventListener('hashchange', () => location.reload());
       return draw(() => <SideBySidePage workerUrl={workerUrl} run={embedded} experiments={experiments} />);
     }
-    const session = show(applyUrlOverrides(embedded));
+    const session = resumeLesson(applyUrlOverrides(embedded), show);
     goToTimeInUrl(session);
     addEventListener('hashchange', () => (hasRunInUrl() ? location.reload() : goToTimeInUrl(session)));
     return;
@@ -89,7 +92,7 @@ async function start(): Promise<void> {
     error instanceof LinkTooLargeError ? 'too large' : null,
   );
   if (run === 'too large') draw(() => <p className="waiting">{t('This URL has a run that is too large to open.')}</p>);
-  else if (run !== null) show(applyUrlOverrides(run));
+  else if (run !== null) resumeLesson(applyUrlOverrides(run), show);
   else draw(() => <p className="waiting">{t('This URL is incomplete. Copy all of it again.')}</p>);
 }
 

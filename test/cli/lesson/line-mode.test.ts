@@ -68,10 +68,10 @@ const stopsIn = (text: string) => text.match(/(?<=<heading>)(Step \d|The e\w+)|N
 
 describe('a reader', () => {
   test('answers, goes back and forth, solves the exercise, and comes to the next lessons', async () => {
-    const stops = ['', 'back', '9', 'z', 'B', 'b', 'a b', 'c', '', 'previous', '2', 'my own words', 'p', '3'];
+    const stops = ['', 'back', '', '9', 'z', 'B', 'b', 'a b', 'c', '', 'previous', '2', 'my own words', 'p', '3'];
     const exercise = ['what', 'a 7s', 'a', 'b=3', '', 'b 2', '', 'A 1S', '', ''];
     const env = newHome();
-    const text = await taught('lessons/first.recording', ['c', '', ...stops, ...exercise, ''], env);
+    const text = await taught('lessons/first.recording', ['back', 'c', '', ...stops, ...exercise, ''], env);
     const lists = [await outputOf('list .', { env }), await outputOf('list .', { env: newHome() })];
     const heads = lists.map((list) => list.slice(0, list.indexOf('There is no scenario')));
     await expect([text, ...heads].join('\n\n')).toMatchFileSnapshot('testdata/reader.txt');

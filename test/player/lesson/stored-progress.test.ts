@@ -29,6 +29,7 @@ const AGAIN = { ...NO_PROGRESS, answers: { 1: ['7'] }, seed: 'new' };
 test.each([
   ['an idle window leaves the lesson done', DONE, ANSWERED, ANSWERED, DONE],
   ['"Start again" removes the answers', DONE, ANSWERED, NO_PROGRESS, NO_PROGRESS],
+  ['an older window does not undo "Start again"', NO_PROGRESS, ANSWERED, DONE, NO_PROGRESS],
   ['an older window leaves the answers for a new seed', AGAIN, NO_PROGRESS, ANSWERED, AGAIN],
 ])('%s', (_, stored, before, now, merged) => {
   expect(mergeProgress(stored, before, now)).toEqual(merged);

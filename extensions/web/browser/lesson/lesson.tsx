@@ -1,5 +1,7 @@
 /** A lesson fills the left side: a note and a question, and at the end an exercise. Its rules are in the session. */
 import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react';
+import type { Destination } from '../../../../player/lesson/parts.ts';
+import { Confirm } from '../components/confirm.tsx';
 import { useUnloadWarning } from '../components/unload.ts';
 import { formatClock } from '../format.ts';
 import { t } from '../language/t.ts';
@@ -10,9 +12,9 @@ import type { LessonView } from '../worker/lesson-view.ts';
 import type { PageState } from '../worker/page-state.ts';
 import { CodeDiff } from './code.tsx';
 import { Exercise } from './exercise.tsx';
-import { NextLessonLink } from './next.tsx';
+import { NextLessonLink, type Unconfirmed } from './next.tsx';
 import { NoteParagraph } from './note.tsx';
-import { clearWork, followWork, saveWork } from './progress.ts';
+import { clearWork, saveWork } from './progress.ts';
 import { Question, scoreText } from './question.tsx';
 import { Results } from './results.tsx';
 import { Steps } from './steps.tsx';
@@ -26,18 +28,19 @@ interface LessonProps {
 interface TeachingProps extends LessonProps {
   /** False for a student's submission, which must not overwrite the stored progress. */
   readonly isOwn: boolean;
-  /** Opens another lesson, or another part of this one, by its name. */
-  readonly onLeave: (name: string) => void;
+  /** Opens another lesson, or another part of this one, unless that needs a confirmation. */
+  readonly onLeave: (destination: Destination) => Unconfirmed | null;
   /** What takes the place of the picture, if anything. */
   readonly figure: ReactNode;
 }
 
 export function Lesson({ page, lesson, act, isOwn, onLeave, figure }: TeachingProps) {
   const { stop, isOver, exercise, next } = lesson;
-  useProgress(lesson, isOwn, act);
-  useOtherParts(lesson, isOwn, act);
+  useProgress(lesson, isOwn);
+  useOtherParts(lesson, isOwn);
+  const [unconfirmed, setUnconfirmed] = useState<Unconfirmed | null>(null);
   // Effects run in order, so the progress is stored by then.
-  useGrowth(lesson.leaves, () => lesson.destination !== null && onLeave(lesson.destination));
+  useGrowth(lesson.leaves, () => lesson.destination !== null && setUnconfirmed(onLeave(lesson.destination)));
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: it only keeps a key from the page
     <div className="teaching" onKeyDown={leaveSpaceToButtons}>
@@ -56,6 +59,16 @@ export function Lesson({ page, lesson, act, isOwn, onLeave, figure }: TeachingPr
         </div>
       )}
       <Steps lesson={lesson} act={act} />
+      {unconfirmed && (
+        <Confirm
+          title={t('Open another part?')}
+          action={t('Open it')}
+          onConfirm={unconfirmed.open}
+          onClose={() => setUnconfirmed(null)}
+        >
+          <p>{t('You have changed this run. Your changes will be lost.')}</p>
+        </Confirm>
+      )}
     </div>
   );
 }
@@ -96,28 +109,16 @@ function Caption({ page: { nowUs, scene } }: Pick<LessonProps, 'page'>) {
 }
 
 /** Stores the student's progress. */
-function useProgress({ id, work, answered, tries }: LessonView, isOwn: boolean, act: Act): void {
+function useProgress({ id, work, answered, tries }: LessonView, isOwn: boolean): void {
   // Each frame has a new object, so its JSON is compared instead.
   const text = JSON.stringify(work);
   const [isRefused, setRefused] = useState(false);
   useEffect(() => setRefused(isOwn && !saveWork(id, JSON.parse(text))), [id, text, isOwn]);
   useUnloadWarning(isRefused && answered + (tries ?? 0) > 0);
-  const adopt = useEffectEvent((work: LessonView['work']) => act({ kind: 'lesson', step: { kind: 'adopt', work } }));
-  useEffect(() => (isOwn ? followWork(id, adopt) : undefined), [id, isOwn]);
 }
 
-/** Follows the other parts of the lesson in other tabs, and clears them when the student starts again. */
-function useOtherParts({ otherIds, restarts }: LessonView, isOwn: boolean, act: Act): void {
-  const text = JSON.stringify(isOwn ? otherIds : []);
-  const adopt = useEffectEvent((id: string, work: LessonView['work']) =>
-    act({ kind: 'lesson', step: { kind: 'adopt', work, id } }),
-  );
-  useEffect(() => {
-    const stops = (JSON.parse(text) as string[]).map((id) => followWork(id, (work) => adopt(id, work)));
-    return () => {
-      for (const stop of stops) stop();
-    };
-  }, [text]);
+/** Clears the other parts of the lesson when the student starts again. */
+function useOtherParts({ otherIds, restarts }: LessonView, isOwn: boolean): void {
   useGrowth(restarts, () => {
     if (isOwn) for (const id of otherIds) clearWork(id);
   });

@@ -5,6 +5,7 @@
 
 import { mergeProgress, serializeProgress } from '../../../../player/lesson/stored-progress.ts';
 import type { StudentProgress } from '../../../../sim/recording/lesson/progress.ts';
+import type { RemoteSession } from '../remote.ts';
 
 const KEY = 'peerscope.lessons';
 
@@ -51,18 +52,32 @@ function store(id: string, work: StudentProgress, merged: StudentProgress): bool
   }
 }
 
-/** Passes on the progress that another tab stores for a lesson. @returns a function that stops it. */
-export function followWork(id: string, listener: (work: StudentProgress) => void): () => void {
-  const passOn = () => {
-    const work = loadWork()[id];
-    if (isProgress(work)) listener(work);
-  };
-  const listening = new AbortController();
-  const { signal } = listening;
-  addEventListener('storage', ({ key }) => key === KEY && passOn(), { signal });
+/** Calls the listener whenever another tab may have stored progress. */
+export function watchWork(listener: () => void): void {
+  addEventListener('storage', ({ key }) => key === KEY && listener());
   // A page that the browser's Back button restores has missed the events since.
-  addEventListener('pageshow', ({ persisted }) => persisted && passOn(), { signal });
-  return () => listening.abort();
+  addEventListener('pageshow', ({ persisted }) => persisted && listener());
+}
+
+/** Passes the progress of other tabs on to the open lesson, also while an explanation hides it. */
+export function followOtherTabs(session: RemoteSession): void {
+  let hasMissed = false;
+  const passOn = () => {
+    const { page, submission } = session.getSnapshot();
+    hasMissed = page === null;
+    if (page?.lesson == null || submission !== null) return;
+    const stored = loadWork();
+    for (const id of [page.lesson.id, ...page.lesson.otherIds]) {
+      const work = stored[id];
+      const part = id === page.lesson.id ? undefined : id;
+      if (isProgress(work)) session.act({ kind: 'lesson', step: { kind: 'adopt', work, id: part } });
+    }
+  };
+  watchWork(passOn);
+  // A slow page opens with the progress of the time when it began to load.
+  session.subscribe(() => {
+    if (hasMissed) passOn();
+  });
 }
 
 const isProgress = (work?: Partial<StudentProgress>): work is StudentProgress =>

@@ -22,7 +22,11 @@ export function Steps({ lesson, act }: { readonly lesson: LessonView; readonly a
   const isPossible = canContinue(lesson);
   return (
     <nav className="steps" aria-label={t('Steps of the lesson')}>
-      <button type="button" disabled={stop === 0 && !isOver} onClick={go({ kind: 'back' })}>
+      <button
+        type="button"
+        disabled={stop === 0 && !isOver && (lesson.part?.n ?? 1) === 1}
+        onClick={go({ kind: 'back' })}
+      >
         {t('Back')}
       </button>
       <span className="dots">
@@ -37,7 +41,7 @@ export function Steps({ lesson, act }: { readonly lesson: LessonView; readonly a
           />
         ))}
       </span>
-      <small>{here === stops ? t('Exercise') : positionText(lesson)}</small>
+      <small>{positionText(lesson, here)}</small>
       {answered + (tries ?? 0) > 0 && (isOver || stop === 0) && <StartAgainButton onConfirm={go({ kind: 'again' })} />}
       <button
         ref={main}
@@ -75,8 +79,13 @@ function StartAgainButton({ onConfirm }: { readonly onConfirm: () => void }) {
   );
 }
 
-function positionText({ part, stop, stops }: LessonView): string {
-  return part !== null && stops === 1 ? t('Part {n}', { n: part }) : t('{n} of {all}', { n: stop + 1, all: stops });
+/** @param here the index of the step; the exercise follows the last. */
+function positionText({ part, stops }: LessonView, here: number): string {
+  const step = here === stops ? t('Exercise') : t('{n} of {all}', { n: here + 1, all: stops });
+  if (part === null) return step;
+  const position = t('Part {n} of {all}', part);
+  if (here === stops) return `${position} · ${step}`;
+  return stops === 1 ? position : `${position} · ${t('Step {n}', { n: here + 1 })}`;
 }
 
 function canContinue({ nextAction, isOnTheWay, isOver, exercise, next, otherIds }: LessonView): boolean {

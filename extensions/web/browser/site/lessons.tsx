@@ -9,7 +9,7 @@ import { Thumbnail } from './thumbnail.tsx';
 
 export interface LessonStatus {
   readonly lesson: LessonEntry;
-  /** The URL of the first unfinished part. */
+  /** The URL of the first unfinished part, or else of the last. */
   readonly address: string;
   readonly progress: Progress;
 }
@@ -29,7 +29,7 @@ export function loadLessonStatuses(lessons: readonly LessonEntry[]): readonly Le
     const open = parts.find(({ id }) => loadProgress(id) !== 'done');
     const hasBegun = parts.some(({ id }) => loadProgress(id) !== 'new');
     const progress = open === undefined ? 'done' : hasBegun ? 'begun' : 'new';
-    return { lesson, address: (open ?? parts[0]).address, progress };
+    return { lesson, address: (open ?? parts[parts.length - 1]).address, progress };
   });
 }
 

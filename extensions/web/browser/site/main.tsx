@@ -10,6 +10,7 @@ import { siteUrl } from '../hosting.ts';
 import { drawInLanguage } from '../language/choice.ts';
 import { TranslationNote } from '../language/menu.tsx';
 import { ENGLISH, language, t } from '../language/t.ts';
+import { watchWork } from '../lesson/progress.ts';
 import type { Contents, Gallery } from './contents.ts';
 import { GalleryPage } from './gallery.tsx';
 import { StartPage } from './start-page.tsx';
@@ -48,11 +49,13 @@ async function start(): Promise<void> {
   if (element === null) return;
   const root = createRoot(element);
   const contents = JSON.parse(document.getElementById('contents')?.textContent ?? '') as Contents | Gallery;
-  await drawInLanguage(() => {
+  const draw = () => {
     const title = 'course' in contents ? t('See how distributed systems work') : t('Famous bugs');
     document.title = `${title} · Peerscope`;
     flushSync(() => root.render(<Site contents={contents} />));
-  });
+  };
+  await drawInLanguage(draw);
+  watchWork(draw);
   // The browser has looked for the URL's fragment before the page was drawn.
   document.getElementById(location.hash.slice(1))?.scrollIntoView();
 }

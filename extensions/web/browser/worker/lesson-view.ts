@@ -3,11 +3,11 @@
 import {
   actionForLetter,
   currentExercise,
-  findDestination,
   lessonPanel,
   nextActionFor,
   readOtherParts,
 } from '../../../../player/lesson/lesson.ts';
+import { findDestination, findPartToResume, locatePart } from '../../../../player/lesson/parts.ts';
 import { explainsNext, type LessonProgress, stopBeingAnswered } from '../../../../player/lesson/progress.ts';
 import { LETTERS } from '../../../../sim/recording/recording.ts';
 import { scoreAnswers, summarizeWork } from '../../../grading/grade-answers.ts';
@@ -27,7 +27,7 @@ export function toLessonView(progress: LessonProgress) {
     otherIds: others.map((part) => part.lesson.id),
     stop,
     stops: stops.length,
-    part: details.part ?? null,
+    part: locatePart(lesson),
     hasExercise: exercise !== null,
     heading: title,
     paragraphs,
@@ -47,6 +47,7 @@ export function toLessonView(progress: LessonProgress) {
     exercise: panel && exercise && { ...panel, scenario: exercise.scenario, set: exercise.set ?? [], goal, trying },
     next: details.next ?? null,
     destination: findDestination(lesson, state),
+    partToResume: findPartToResume(lesson, state),
     leaves: state.leaves,
     restarts: state.restarts ?? 0,
     work: state.work,

@@ -14,13 +14,13 @@ import { SubmissionViewer } from './viewer.tsx';
 export const openSubmissionDialog = () => document.querySelector<HTMLElement>('#hand-in')?.click();
 
 export function SubmitButton({ page, session, play }: Omit<SubmissionFormProps, 'onClose'>) {
-  const { submission } = session.getSnapshot();
+  const { submission, run } = session.getSnapshot();
   const [shown, show] = useState<'form' | 'sheet' | null>(null);
   // A submission opens its dialog once, so that the user knows whose work this is.
   const [known, setKnown] = useState<typeof submission>(null);
   if (submission !== known) {
     setKnown(submission);
-    show(submission === null ? null : 'sheet');
+    show(submission === null || run.part !== undefined ? null : 'sheet');
   }
   const challenge = usePlayState(play, (state) => state.challenge);
   const applies = submission !== null || page.lesson?.isOver === true || challenge != null;

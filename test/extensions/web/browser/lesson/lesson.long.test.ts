@@ -23,8 +23,8 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       why: { explains: true, nextAction: 'next step' },
       'on the way': { isOnTheWay: true, stop: 1, answered },
       'after a question': { nextAction: 'next step', answered },
-      'after a note': { nextAction: 'next step', question: null, part: 2 },
-      'a part': { nextAction: 'the exercise', part: 2, stops: 1 },
+      'after a note': { nextAction: 'next step', question: null, part: { n: 2, all: 5 } },
+      'a part': { nextAction: 'the exercise', part: { n: 2, all: 5 }, stops: 1 },
       'one stop': { nextAction: 'the end', stops: 1, hasExercise: false },
       'an attempt': exercise(),
       'a try that runs': { ...exercise({ trying: 1 }), tries: 1 },
@@ -158,8 +158,8 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
     for (const key of ['Space', 'x']) await harness.page.locator('.main').press(key);
     expect(await harness.calls()).toEqual(['x']);
     expect(harness.page.url()).toBe('https://course.example/lessons/one.html?lang=en');
-    const onLeave = "=(name) => web['lesson/next'].openLesson(name, { getSnapshot: () => ({ run: {} }) })";
-    await harness.show(LESSON, { ...shown({ destination: 'two', leaves: 1 }), onLeave }, true);
+    const onLeave = "=(to) => web['lesson/next'].openLesson(to, { getSnapshot: () => ({ run: {} }) })";
+    await harness.show(LESSON, { ...shown({ destination: { name: 'two', part: null }, leaves: 1 }), onLeave }, true);
     await harness.page.waitForURL('https://course.example/lessons/two.html?lang=en');
   });
 });

@@ -74,6 +74,52 @@ describe.skipIf(executablePath === undefined)('a lesson of several parts', () =>
     expect(tab.problems).toEqual([]);
   }, 120_000);
 
+  it('is walked both ways, and opens where the student was', async () => {
+    const tab = await newTab(await sharedBrowser());
+    const { page } = tab;
+    const file = await written(join(folder, 'course/one.recording'), folder);
+    const waitForPart = (n: number) =>
+      page.locator('[aria-busy=false] .steps', { hasText: `Part ${n} of 2` }).waitFor();
+    await open(tab, file);
+    await answer(page, 'Ring 1', 'Sure');
+    await click(page, 'Next part');
+    await waitForPart(2);
+    await page.reload();
+    await waitForPart(2);
+    await click(page, 'Back');
+    await waitForPart(1);
+    await page.reload();
+    await click(page, 'Next part');
+    await answer(page, 'Ring 2', 'Sure');
+    await click(page, 'Next');
+    await page.getByRole('heading', { name: /^The end/ }).waitFor();
+
+    await page.goto('about:blank');
+    await open(tab, file);
+    await page.getByRole('heading', { name: /^The end/ }).waitFor();
+    await page.locator('#hand-in:visible').waitFor();
+    expect(tab.problems).toEqual([]);
+  }, 120_000);
+
+  it('is walked both ways in a submission, with its answers', async () => {
+    const tab = await newTab(await sharedBrowser());
+    const { page } = tab;
+    await open(tab, await written(join(folder, 'course/one.recording'), folder));
+    await answer(page, 'Ring 1', 'Sure');
+    await submit(page, 'Eva');
+    await page.locator('#open').setInputFiles(join(folder, 'homework/Eva.recording'));
+    await click(page, 'View the submission');
+    await click(page, 'Next part');
+    await answer(page, 'Ring 2', 'Hardly');
+    // That answer is in no file.
+    await click(page, 'Back');
+    await click(page, 'Open it');
+    await page.getByRole('heading', { name: 'Ring 1', exact: true }).waitFor();
+    await click(page, 'Submission of Eva');
+    expect(await page.locator('dialog [data-mark]').allTextContents()).toEqual(['first try', 'not answered']);
+    expect(tab.problems).toEqual([]);
+  }, 120_000);
+
   it('keeps the answers of an earlier part in a browser that stores nothing', async () => {
     const tab = await newTab(await sharedBrowser());
     const { page } = tab;
