@@ -65,7 +65,9 @@ export function drawNamedFaults(
   const minority = isFocused ? drawMinority(targets, random) : null;
   const lengthsUs = ordered.map(() => drawLengthUs(limits, random)).sort((a, b) => b - a);
   const faults = ordered.map((template, index) => {
-    const own = { ...createDraws(targets, random), length: durationText(lengthsUs[index]) };
+    // A fault without an end aims at no role: no system survives the loss of its few servers.
+    const roles = readTimeToEndUs(template) > 0 ? targets.roles : [];
+    const own = { ...createDraws({ ...targets, roles }, random), length: durationText(lengthsUs[index]) };
     const draws = minority === null ? own : createSharedDraws(own, minority, index === 0);
     const fault = drawEntry(String(template[NAMED]), draws, targets.joins);
     // The aim alone would leave too few one-way cuts, because it turns only those with two sides.
