@@ -1,9 +1,13 @@
+import { SECOND } from '../../base/time.ts';
 import type { Address, Kinded, ProtocolTypes, RequestId } from '../../contract/protocol-types.ts';
 import type { Engine } from '../engine.ts';
 import { type DataSegment, REQUEST } from '../event-kind.ts';
 import type { ScheduledEvent } from '../scheduled-event.ts';
 import { moveEvent } from '../stored-event.ts';
 import { Connection } from './connection.ts';
+
+/** How long a host tries to send the request of a crashed client, whose own timeout has ended with it. */
+const ORPHAN_IDLE_US = 60 * SECOND;
 
 /** A request that waits for its reply: a connection with one message each way, and a timeout. */
 export class PendingRequest extends Connection {
@@ -63,7 +67,10 @@ export class PendingRequest extends Connection {
   }
 
   handOver(sender: Address, messages: readonly Kinded[]): void {
-    if (sender === this.from && this.status !== 'arrived') this.isOrphan ||= messages.includes(this.message);
+    if (sender === this.from && this.status !== 'arrived' && messages.includes(this.message)) {
+      this.isOrphan = true;
+      this.idleUs = ORPHAN_IDLE_US;
+    }
     if (sender === this.to && this.reply !== null) this.isReplyHandedOver ||= messages.includes(this.reply);
   }
 

@@ -85,6 +85,12 @@ export class Requests<P extends ProtocolTypes> extends EnginePart<P> {
   onTimeout(event: TaskEvent<Timeout>): void {
     const request = this.find(event.task.connectionId);
     assert(request !== null, 'only a pending request has a timeout');
+    const isUnsent = request.status === 'waiting' || request.status === 'sending';
+    // The client's timeout may be too short for the handshake or the link. Its host waits longer.
+    if (request.isOrphan && isUnsent && this.engine.nowUs - event.bornUs < request.idleUs) {
+      request.timeout = this.engine.schedule(request.idleUs, event.task);
+      return;
+    }
     if (!request.isOrphan && this.engine.transport.exists(request.to))
       this.engine.observers.onTimeout(request, event.bornUs);
     request.timeout = null;

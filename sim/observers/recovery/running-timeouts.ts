@@ -53,6 +53,7 @@ export class RunningTimeouts<P extends ProtocolTypes> extends RunReader<P> {
     const { connections, world } = this.run;
     const connection = connections.table.get(id);
     if (connection === null || !world.alive(connection.to)) return false;
+    if (connection instanceof PendingRequest) return !connection.isOrphan;
     return !(connection instanceof Channel) || (connection.mayEnd && world.alive(connection.from));
   }
 

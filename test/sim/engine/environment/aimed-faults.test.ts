@@ -90,6 +90,7 @@ describe.each<[string, RunSpec['network'], number]>([
   ['a slow link, as a transfer', { bandwidth: 80_000 }, 5000],
 ])('over %s', (_, link, bytes) => {
   const request = (to: number) => ask(to, echo(bytes), 3 * S);
+  const hasty = (to: number) => ask(to, echo(bytes), 20 * MS);
   const ordered = (to: number) => ({ ...tell(to, bytes), name: 'ordered' });
   const hasGot = (run: ReturnType<typeof runToEnd>, address: number) =>
     inputsOf(run, address).some((line) => line.includes(` ${bytes} `));
@@ -103,6 +104,8 @@ describe.each<[string, RunSpec['network'], number]>([
     ['an ordered message', ordered, {}],
     ['a request over TCP', request, {}],
     ['a request over UDP', request, { requests: UDP }],
+    ['a request over TCP with a short timeout', hasty, {}],
+    ['a request over UDP with a short timeout', hasty, { requests: UDP }],
   ])('%s before the moment arrives, and none after it', (_, send, network) => {
     test.each<[string, RunSpec['actions']]>([
       ['sent', [crash('sent')]],
@@ -126,6 +129,12 @@ describe.each<[string, RunSpec['network'], number]>([
         expect.stringContaining('reset'),
       ]);
     }
+  });
+
+  test('an ordered connection that the step has closed is not reset', () => {
+    const close = effect<never>('disconnect', { target: 1 });
+    for (const run of runs({}, [crash('saved'), does(2, 0, ordered(1), close, save)]))
+      expect(inputsOf(run, 1).at(-1)).toContain('closed');
   });
 
   test.each([{}, { requests: UDP }])('the reply of a step arrives before a crash at its end, with %j', (network) => {
