@@ -15,7 +15,7 @@ network: { latency: { exponential: 50ms } }
 workload:
   - addFile: { rate: 6/min }
   - removeFile: { rate: 6/min }
-  - whoHas: { rate: 1/s, by: n3 }
+  - whoHas: { rate: 3/s, by: n3 }
 faults:
   - { at: 3m, isolate: { nodes: n3, for: 4m } }
 expect:
