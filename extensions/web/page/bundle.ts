@@ -71,6 +71,16 @@ async function keepAsset(entry: string): Promise<string> {
   return (await built.getOrInsertComputed(entry, build)).text;
 }
 
+/** The package's `search` and its relatives scan the user's source files, which a browser does not have. */
+const withoutSourceScan: Plugin = {
+  name: 'without-source-scan',
+  setup(build) {
+    build.onLoad({ filter: /loader[\\/]sloppy-code\.ts$/ }, () => ({
+      contents: 'export function noteSloppyCode() {}',
+    }));
+  },
+};
+
 /** @returns also the files that it was made from. */
 export async function buildAsset(
   entry: string,
@@ -87,7 +97,7 @@ export async function buildAsset(
     target: 'es2025',
     jsx: 'automatic',
     legalComments: 'none',
-    plugins: [englishOnly],
+    plugins: [englishOnly, withoutSourceScan],
     // A page that stands alone has its fonts in it.
     loader: { '.woff2': 'dataurl', '.yaml': 'text' },
     define: { 'process.env.NODE_ENV': '"production"' },
