@@ -68,6 +68,19 @@ export class End {
 /** A reset or a refusal. Unlike a FIN, it is no part of the stream, and nobody acknowledges it. */
 export const isReset = (segment: Segment) => segment.kind === FAILURE && segment.reason !== 'closed';
 
+/** What channels and sockets do in their own ways. */
+export interface StreamRules {
+  /** A segment reaches the host of this end. @returns false if its messages must wait. */
+  onArrival?(connection: LastingConnection, receiver: End, sentUs: number): boolean;
+  /** The next message of the stream has reached the other host. */
+  deliver(connection: LastingConnection, sender: End, message: Kinded): void;
+  /** The process of this open end closes it, or exits. */
+  close(connection: LastingConnection, end: End): void;
+  /** The host of this end learns that the connection is over, or gives up. */
+  fail(connection: LastingConnection, end: End, reason: FailureSegment['reason']): void;
+  onStatus?(connection: LastingConnection, end: End): void;
+}
+
 /** A connection with a stream in each direction, whose ends may outlive each other. `tcp-streams.ts` has the rules. */
 export abstract class LastingConnection extends Connection {
   /** The client's and the server's. */
@@ -75,15 +88,7 @@ export abstract class LastingConnection extends Connection {
   abstract readonly hasKeepAlive: boolean;
 
   abstract persistence(message: Kinded | null): Persistence;
-  /** A segment reaches the host of this end. @returns whether its messages may be delivered now. */
-  abstract onArrival<P extends ProtocolTypes>(engine: Engine<P>, receiver: End, sentUs: number): boolean;
-  /** The next message of the stream has reached the other host. */
-  abstract onMessage<P extends ProtocolTypes>(engine: Engine<P>, sender: End, message: Kinded): void;
-  /** The host of this end learns that the connection is over, or gives up. */
-  abstract onFailure<P extends ProtocolTypes>(engine: Engine<P>, end: End, reason: FailureSegment['reason']): void;
-  /** The process of this open end exits. */
-  abstract onExit<P extends ProtocolTypes>(engine: Engine<P>, end: End): void;
-  onStatus<P extends ProtocolTypes>(_engine: Engine<P>, _end: End): void {}
+  abstract rulesIn<P extends ProtocolTypes>(engine: Engine<P>): StreamRules;
   /** A new object of the same class, for `copy`. */
   protected abstract create(): LastingConnection;
 

@@ -52,7 +52,7 @@ export class TcpStreams<P extends ProtocolTypes> extends EnginePart<P> {
     const receiver = connection.peerOf(sender);
     if (segment.kind === FAILURE && isReset(segment)) {
       if (receiver.silence?.sequence === segment.sequence) this.onSilence(connection, receiver);
-      if (!receiver.isGone) connection.onFailure(engine, receiver, segment.reason);
+      if (!receiver.isGone) connection.rulesIn(this.engine).fail(connection, receiver, segment.reason);
       return;
     }
     const isAcknowledged = !transport.isBlocked(to, from, true);
@@ -70,7 +70,7 @@ export class TcpStreams<P extends ProtocolTypes> extends EnginePart<P> {
     receiver.isEstablished = true;
     receiver.hasFin ||= segment.kind === FAILURE;
     if (isMessage(segment)) sender.backlog.changeStatus(segment.message, 'sent', 'arrived');
-    const mayDeliver = connection.onArrival(engine, receiver, bornUs);
+    const mayDeliver = connection.rulesIn(engine).onArrival?.(connection, receiver, bornUs) ?? true;
     if (receiver.isGone && message !== null) this.reset(connection, receiver);
     if (mayDeliver) this.deliver(connection, sender);
     this.update(connection);
@@ -92,12 +92,12 @@ export class TcpStreams<P extends ProtocolTypes> extends EnginePart<P> {
     const { backlog } = sender;
     for (let next = backlog.takeArrived(); next !== null; next = backlog.takeArrived()) {
       engine.operation = next.operation;
-      connection.onMessage(engine, sender, next.message);
+      connection.rulesIn(this.engine).deliver(connection, sender, next.message);
     }
     engine.operation = operation;
     const receiver = connection.peerOf(sender);
     if (receiver.hasFin && receiver.status === 'open' && backlog.first === undefined)
-      connection.onFailure(engine, receiver, sender.isHandedOver ? 'reset' : 'closed');
+      connection.rulesIn(this.engine).fail(connection, receiver, sender.isHandedOver ? 'reset' : 'closed');
   }
 
   // --- The retransmission timer ---
@@ -125,7 +125,7 @@ export class TcpStreams<P extends ProtocolTypes> extends EnginePart<P> {
   onRetransmit({ segment, attempt }: Retransmit, connection: LastingConnection): void {
     const { connections, transport } = this.engine;
     const sender = connection.senderOf(segment);
-    if (this.isOverdue(connection, sender)) connection.onFailure(this.engine, sender, 'timeout');
+    if (this.isOverdue(connection, sender)) connection.rulesIn(this.engine).fail(connection, sender, 'timeout');
     const canSend = isReset(segment) ? transport.isHostUp(segment.from) : !sender.isGone;
     if (canSend) connections.segments.sendAgain(segment, attempt);
     else connections.segments.drop('lost', segment);
@@ -198,7 +198,7 @@ export class TcpStreams<P extends ProtocolTypes> extends EnginePart<P> {
       else if (end.status !== 'open') continue;
       else if (end.isHandedOver) this.close(connection, end);
       else if (status === 'down') this.reset(connection, end);
-      else connection.onExit(this.engine, end);
+      else connection.rulesIn(this.engine).close(connection, end);
     }
   }
 
@@ -225,7 +225,7 @@ export class TcpStreams<P extends ProtocolTypes> extends EnginePart<P> {
       end.stall = null;
     }
     end.status = status;
-    connection.onStatus(this.engine, end);
+    connection.rulesIn(this.engine).onStatus?.(connection, end);
     this.update(connection);
   }
 
