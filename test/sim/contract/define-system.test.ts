@@ -116,3 +116,15 @@ test('a mistake of the set-up knows its participant, and is known by its name', 
   const errors = [Object.assign(new Error(), { name: 'SetupError' }), new Error(), { name: 'SetupError' }];
   expect(errors.map((error) => error instanceof SetupError)).toEqual([true, false, false]);
 });
+
+test('any role can join, unless it needs a setting', () => {
+  const participants = { peer: settings({}), boss: settings({}), vault: settings({ key: z.string() }) };
+  const { membership } = defineSystem({
+    name: 'three',
+    roles: { peer, boss, vault: peer },
+    membership: { participants },
+  });
+  const canJoin = (role: string) => membership.joinArguments.safeParse({ role }).success;
+  expect(Object.keys(participants).filter(canJoin)).toEqual(['peer', 'boss']);
+  expect(membership.join({} as never, { role: 'boss' }, surroundings.random).role).toBe('boss');
+});
