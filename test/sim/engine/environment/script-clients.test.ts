@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { systems } from '../../../../protocols/registry.ts';
-import { allProcesses } from '../../../../sim/protocol.ts';
-import { runText } from '../../../support/load-text.ts';
+import { Simulation } from '../../../../sim/index.ts';
+import { allProcesses, defineMachine, defineSystem, settings } from '../../../../sim/protocol.ts';
+import { loadText, runText } from '../../../support/load-text.ts';
 
 /** Each has processes that cannot serve some operation: servers, or peers without a folder or a place on the ring. */
 const NETWORKS: Readonly<Record<string, string>> = {
@@ -60,4 +61,19 @@ test('`all` includes a peer that cannot join, as unserved', () => {
   const script = '[{ at: 1s, crash: n0 }, { at: 2s, join: { via: n0 } }, { at: 3s, lookup: { node: all } }]';
   const { asked, unserved } = run(`system: chord, nodes: 2, duration: 4s, script: ${script}`);
   expect([asked, unserved]).toEqual([['n1'], 1]);
+});
+
+test('`any` is a client that is not busy', () => {
+  const busy = defineSystem({
+    name: 'busy',
+    roles: { client: defineMachine({ start: () => ({ isBusy: false }), onOperation: () => ({ isBusy: true }) }) },
+    operations: {
+      work: { arguments: settings({}), issuable: ({ state }) => !state.isBusy, make: () => ({ kind: 'work' }) },
+    },
+  });
+  const script = [1, 2, 3, 4, 5].map((second) => `{ at: ${second}s, work: { node: any } }`);
+  const text = `{ system: busy, nodes: 5, duration: 6s, script: [${script}] }`;
+  const simulation = new Simulation(loadText(text, { systems: new Map([['busy', busy]]) }).plan);
+  simulation.run();
+  expect(allProcesses(simulation.world).map(({ state }) => state.isBusy)).toEqual([true, true, true, true, true]);
 });
