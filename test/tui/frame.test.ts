@@ -58,7 +58,7 @@ describe('a frame', () => {
 
   it('shows every key in its help', () => {
     const { press, screen } = openToy({ size: { columns: 200, rows: 100 }, colours: 'none' });
-    press('?');
+    press('?', 'down');
     const text = screen();
     for (const { help } of BINDINGS.flatMap(({ bindings }) => bindings)) expect(text).toContain(help.slice(0, 40));
   });

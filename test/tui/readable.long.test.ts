@@ -3,8 +3,9 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ViewModel } from '../../player/view-model/view-model.ts';
 import { plainText } from '../../player/wording/rich-text.ts';
-import { briefResult } from '../../tui/components/requests.tsx';
+import { briefResult, listWrong } from '../../tui/components/requests.tsx';
 import type { Ui } from '../../tui/model/ui.ts';
+import { isCalm } from '../../tui/model/ui.ts';
 import { isDrawnWithBoxes } from '../../tui/picture/boxes/boxes.ts';
 import { arrangeBoxes, arrangePicture } from '../../tui/picture/picture.ts';
 import type { Size } from '../../tui/screen/surface.ts';
@@ -40,13 +41,13 @@ function expectWholeLabels(lines: readonly string[], size: Size, ui: Ui, view: V
   }
 }
 
-function expectWholeResults(lines: readonly string[], view: ViewModel): void {
+function expectWholeResults(lines: readonly string[], records: ViewModel['answers'], view: ViewModel): void {
   const withoutSpaces = (text: string) => text.replace(/\s/g, '');
   const entries = `\n${lines.join('\n')}`.split(/\n [✓✗–·] /).slice(1);
   // The counts of unserved requests stand above the list, and have no results.
   const requests = entries.filter((entry) => !/^[\d,]+ .*unserved/s.test(entry));
   for (const [index, shown] of requests.toReversed().entries()) {
-    const record = view.answers[index];
+    const record = records[index];
     const results = [
       briefResult(record, view),
       ...(record.outcome === null ? [] : [view.texts.outcome(record.outcome)]),
@@ -62,7 +63,7 @@ function expectWholeResults(lines: readonly string[], view: ViewModel): void {
 test.each(SCENARIOS)(
   '%s: no label over another, no response without its result, nothing beyond the edge',
   async (file) => {
-    const { dashboard, session, view } = openScenario(file, { colours: 'none' });
+    const { dashboard, session, view, press } = openScenario(file, { colours: 'none' });
     await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 1500 }),
@@ -79,9 +80,14 @@ test.each(SCENARIOS)(
             expect(screen.filter((row) => widthOf(row) > size.columns)).toEqual([]);
             for (const panel of splitPanels(screen, dashboard.ui, view())) {
               if (panel.name === 'picture') expectWholeLabels(panel.lines, panel.size, dashboard.ui, view());
-              if (panel.name === 'requests') expectWholeResults(panel.lines, view());
+              const listed = isCalm(dashboard.ui, view()) ? listWrong(view()) : view().answers;
+              if (panel.name === 'requests') expectWholeResults(panel.lines, listed, view());
             }
           }
+          press('7');
+          for (const { name, lines } of splitPanels(plainRows(dashboard), dashboard.ui, view()))
+            if (name === 'requests') expectWholeResults(lines, view().answers, view());
+          press('1');
         },
       ),
       // The run only goes forward, so a smaller case would be at another moment.

@@ -2,15 +2,17 @@
 
 import { counted } from '../../sim/base/format.ts';
 import { keyLabel } from '../keys/bindings.ts';
-import { aboutLines } from '../layout/about-lines.ts';
-import { scrollOf } from '../model/ui.ts';
+import { aboutLines, listBesideTitle } from '../layout/about-lines.ts';
+import { isCalm, scrollOf } from '../model/ui.ts';
 import { accent, muted } from '../screen/spans.ts';
 import { Panel, type PanelProps, ScrollView } from './panel.tsx';
 
 export function About(props: PanelProps) {
   const { ui, view, size } = props;
   const lines = aboutLines(view.about, size.columns);
-  const first = aboutLines(view.about, size.columns, size.rows);
+  const rest = listBesideTitle(view.about);
+  const isAside = ui.main !== 'about' && isCalm(ui, view) && rest.parts.length > 0;
+  const first = aboutLines(isAside ? rest : view.about, size.columns, size.rows);
   const omitted = lines.length - first.length;
   if (ui.main !== 'about' && omitted > 0)
     return (

@@ -3,6 +3,7 @@
 import { showsOtherRun } from '../../player/lesson/figure.ts';
 import type { ExpectationStatus } from '../../player/view-model/expectations.ts';
 import { counted, formatNumber } from '../../sim/base/format.ts';
+import { formatCounts } from '../../sim/report/requests.ts';
 import { keyLabel } from '../keys/bindings.ts';
 import { isCalm, scrollOf } from '../model/ui.ts';
 import { faint, fitGroups, type Line, muted, spansWidth, strong, styled, warn } from '../screen/spans.ts';
@@ -37,7 +38,7 @@ export function ExpectationsSummary(props: PanelProps) {
   const { ui, view, size } = props;
   const groups = groupExpectations(showsOtherRun(ui.figure) ? [] : view.expectations);
   const counts = listCounts(groups, props);
-  const position = positionSpans(props);
+  const position = [...requestSpans(props), ...positionSpans(props)];
   const isInLesson = ui.lesson !== null;
   if (counts.length === 0) {
     const text = isInLesson ? '' : ' No expectations in this scenario';
@@ -58,6 +59,14 @@ export function ExpectationsSummary(props: PanelProps) {
   const left = fitGroups(isInLesson || hasWarnings ? [summary] : [summary, hint], room);
   if (left.length === 0) return <SplitRow columns={size.columns} left={withoutRemark} />;
   return <SplitRow columns={size.columns} left={left} right={right} />;
+}
+
+/** The calm screen lists requests only if some went wrong. Otherwise they are counted here. */
+function requestSpans({ ui, view }: PanelProps): Line {
+  const { counts } = view.statistics;
+  if (!isCalm(ui, view) || view.wrongResults.length > 0 || counts.total === 0) return [];
+  // While the run plays, the count of unfinished requests would come and go with each of them.
+  return [muted(`requests: ${formatCounts({ ...counts, unfinished: 0 })}  `)];
 }
 
 /** The number of warnings, and then the size of each group. */

@@ -3,6 +3,11 @@ import type { RunInfo } from '../../player/view-model/view-model.ts';
 import { ACCENT, PLAIN, type Span } from '../screen/style.ts';
 import { wrapSentences, wrapWithin } from '../screen/width.ts';
 
+/** The header's title says what a scenario shows, so beside it the description begins with what to look at. */
+export function listBesideTitle({ parts }: Pick<RunInfo, 'parts'>): Pick<RunInfo, 'parts'> {
+  return { parts: parts.filter(([name]) => name !== 'Shows') };
+}
+
 /** If the rows are too few, it ends with a whole sentence. Only a first sentence that is too long is cut. */
 export function aboutLines(
   { parts }: Pick<RunInfo, 'parts'>,

@@ -1,6 +1,6 @@
 /**
  * The layout of the calm screen: a headline of two rows, the picture with its legend, and one list.
- * A tall screen has the tabs and two lists. A wide one also has the gauges and the latest requests.
+ * A tall screen has the tabs and two lists. A wide one also has the gauges and the requests that went wrong.
  *
  * What the user opens takes the place of these lists, so the header and the footer never move. A ring
  * leaves room beside it. Boxes and graphs need the whole width, and give up rows only on a low screen.
@@ -15,6 +15,7 @@ import { COLUMNS_FOR_SIDE, hasCard, hasTables, needsWholeWidth } from '../model/
 import { type PanelName, scrollOf, type Ui } from '../model/ui.ts';
 import { isDrawnWithBoxes } from '../picture/boxes/boxes.ts';
 import { CLOSE_UP_ROWS, MIN_CLOSE_UP_ROWS, measureCloseUpColumns } from '../picture/ring/close-up.ts';
+import { listBesideTitle } from './about-lines.ts';
 import { coversResults, listLectureRows } from './lecture-rows.ts';
 import { type Column, chooseCurves, type PanelLayout, sideWidth, stackLists, stackPanels, stackSide } from './lists.ts';
 
@@ -122,7 +123,9 @@ function arrangeNarrow(parts: Parts, ui: Ui, view: ViewModel): Panels {
     return { columns: [column(left, picture, list), stackPanels(right, picture.rows + listRows, [opened.aside])] };
   }
   if (!hasSide(ui, view)) return arrangeWide(parts, ui, view);
-  const names = listSide(ui, view);
+  const own = listSide(view);
+  // The ring must not move when the gauges get their first sample.
+  const names = own.length === 0 && view.operations.length > 0 && !hasTables(ui, view) ? ['requests'] : own;
   const side =
     opened.aside === null
       ? stackSide(right, picture.rows, names, ui, view)
@@ -142,7 +145,8 @@ function arrangePanes(parts: Parts, right: number, ui: Ui, view: ViewModel): Pan
   const { picture } = parts;
   const whole = ui.size.columns;
   const rest = picture.rows - CLOSE_UP_ROWS;
-  const below = hasSide(ui, view) && rest >= LIST_ROWS ? stackLists(right, rest, listSide(ui, view), view).panels : [];
+  const side = hasSide(ui, view) && rest >= LIST_ROWS ? listSide(view) : [];
+  const below = side.length > 0 ? stackLists(right, rest, side, view).panels : [];
   const closeUp = { name: 'close-up', rows: picture.rows - sumOf(below, ({ rows }) => rows) };
   const columns = [column(whole - right - 1, { ...picture, isPane: true }), column(right, closeUp, ...below)];
   if (hasSide(ui, view)) return { columns, bottom: placeListsAbreast(parts, whole) };
@@ -176,7 +180,7 @@ function arrangeWide({ picture, lists, listRows, opened }: Parts, ui: Ui, view: 
     : [column(whole, picture)];
   const split = (side: Column) => ({ columns, bottom: [column(left, ...lists), side] });
   if (opened.aside !== null && hasSide(ui, view)) return split(stackPanels(right, listRows, [opened.aside]));
-  const side = hasSide(ui, view) ? listSide(ui, view) : [];
+  const side = hasSide(ui, view) ? listSide(view) : [];
   if (opened.below === null && side.length > 0) return split(stackLists(right, listRows, side, view));
   // The events of a ring are short, and leave room for its gauges.
   const isShort = view.scene.form === 'ring' && lists[0].name === 'story' && whole >= COLUMNS_FOR_SIDE;
@@ -185,12 +189,10 @@ function arrangeWide({ picture, lists, listRows, opened }: Parts, ui: Ui, view: 
   return { columns, bottom: [column(whole, ...lists)] };
 }
 
-/** The requests wait for their first result, unless the side would be missing until the gauges have a sample. */
-function listSide(ui: Ui, view: ViewModel): readonly PanelName[] {
+/** Correct requests are only counted, in the row of the expectations. */
+function listSide(view: ViewModel): readonly PanelName[] {
   const gauges = chooseCurves(view).length > 0 ? ['curves'] : [];
-  if (view.answers.length > 0) return [...gauges, 'requests'];
-  if (view.about.parts.length > 0 && chooseLists(ui, view)[0].name !== 'about') return [...gauges, 'about'];
-  return gauges.length === 0 && view.operations.length > 0 ? ['requests'] : gauges;
+  return view.wrongResults.length > 0 ? [...gauges, 'requests'] : gauges;
 }
 
 /** Whether a column fits beside the picture. Boxes and graphs need the whole width, and a large screen has other room. */
@@ -225,16 +227,17 @@ function chooseLists(ui: Ui, view: ViewModel): Column['panels'] {
   if (rows >= ROWS_FOR_TWO_LISTS && hasExtras(ui, view)) {
     // Beside the request of a turn, the events of churn would be a second subject.
     if (view.closeUp !== null && hasChurn(view)) return [{ name: chooseList(ui, view), rows: 2 * TALL_LIST_ROWS }];
-    const first = chooseUpperList(view);
-    return [...first, 'steps'].map((name) => ({ name, rows: (2 * TALL_LIST_ROWS) / (first.length + 1) }));
+    const upper = chooseUpperList(ui, view);
+    if (upper === null) return [{ name: 'steps', rows: measureSingleList(rows) }];
+    return [upper, 'steps'].map((name) => ({ name, rows: TALL_LIST_ROWS }));
   }
   return [{ name: chooseList(ui, view), rows: measureSingleList(rows) }];
 }
 
-/** Until something has happened, the description stands in place of the events. */
-function chooseUpperList(view: ViewModel): readonly PanelName[] {
-  if (hasEvents(view)) return ['story'];
-  return view.about.parts.length > 0 ? ['about'] : [];
+/** Until the first key, the description stands in place of the events. Without either, the picture has the room. */
+function chooseUpperList(ui: Ui, view: ViewModel): PanelName | null {
+  if (hasEvents(view)) return 'story';
+  return ui.introduces && ui.isNew && listBesideTitle(view.about).parts.length > 0 ? 'about' : null;
 }
 
 function measureSingleList(screenRows: number): number {

@@ -30,8 +30,11 @@ beforeEach(() => {
 });
 afterEach(() => copy.remove());
 
+const BUILDING = 'Building Peerscope (once)...\n';
+const sim = async (...args: string[]) => (await start(...args)).replace(BUILDING, '');
+
 /** What the command prints, started as `npm run sim` does. */
-function sim(...args: string[]): Promise<string> {
+function start(...args: string[]): Promise<string> {
   const child = spawn(process.execPath, ['scripts/sim.mjs', ...args], { cwd: copy.path });
   let printed = '';
   for (const stream of [child.stdout, child.stderr])
@@ -52,6 +55,11 @@ function change(file: string, from: string, to: string): void {
 }
 
 const bundles = () => readdirSync(join(copy.path, 'dist')).filter((name) => name !== 'newest.json');
+
+test('the first start says that it builds, before all else, and the second does not', async () => {
+  const [first, second] = [await start('--version'), await start('--version')];
+  expect(first).toBe(BUILDING + second);
+});
 
 test('the first command after a change of a source runs the change', async () => {
   expect(await sim('--help')).toContain('Peerscope is a deterministic simulator');

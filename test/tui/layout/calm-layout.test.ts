@@ -1,6 +1,7 @@
 /** What a reader of the default screen sees in the five starters: before, during and after their fault at 20 s. */
 import { describe, expect, test } from 'vitest';
 import { formatTitle } from '../../../sim/base/format.ts';
+import { greetings } from '../../player/open.ts';
 import { eachNth } from '../../support/long.ts';
 import { at, MIDDLE, openScenario, SMALL } from '../../support/ui/open-scenario.ts';
 import { listPanels } from '../split-panels.ts';
@@ -161,6 +162,24 @@ test('a ring stays in place when the first gauges and results arrive', () => {
   const { size } = listPanels(run)[0];
   run.press(...at('3s'));
   expect(listPanels(run)[0].size).toEqual(size);
+});
+
+test('at 120 × 40, correct requests are counted, and only those that went wrong are listed', () => {
+  const text = `${greetings(['1s', 0, 1], ['2s', 1, 0], ['4s', 0, 2], ['6s', 0, 1])}faults: { at: 3s, crash: greeter-2 }`;
+  const { press, screen } = openScenario(text, { size: { columns: 120, rows: 40 } });
+  press(...at('3s'));
+  expect(screen()).toContain('requests: 2 correct');
+  expect(screen()).not.toMatch(/✓ greeter/);
+  press(...at('7s'));
+  expect(screen()).toMatch(/✗ 4\.\d+s .*greet 2/);
+  expect(screen()).not.toMatch(/✓ greeter/);
+});
+
+test('beside the picture, the description leaves out what the title says', () => {
+  const { press, screen } = openScenario('chord-churn', { size: { columns: 120, rows: 40 } });
+  expect(screen()).not.toContain('Shows:');
+  press('8');
+  expect(screen()).toContain('Shows:');
 });
 
 test('a gauge appears once it has been other than 0', () => {

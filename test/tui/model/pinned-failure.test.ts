@@ -89,3 +89,17 @@ test('after the selected message has arrived, y explains the missed bound, at th
   press('y');
   expect(Math.floor(view().nowUs / 1e6)).toBe(10);
 });
+
+test('on the calm screen, a wrong result does not stand beside a join of churn', () => {
+  const text = `{ system: chord, duration: 40s, nodes: 8, config: { stabilize: 5s }, churn: { joins: 0.4/s },
+    workload: { lookup: { rate: 5/s } } }`;
+  const { press, screen, view } = openScenario(text, { size: SMALL });
+  const headlines: string[] = [];
+  for (let second = 1; second < 40; second++) {
+    press(...at(`${second}s`));
+    const isRecent = view().wrongResults.some(({ timeUs }) => timeUs > (second - 9) * 1e6);
+    if (isRecent && view().story?.kind === 'churn') headlines.push(screen().split('\n').slice(2, 4).join());
+  }
+  expect(headlines).not.toEqual([]);
+  expect(headlines.filter((each) => /joined.*✗ wrong/.test(each))).toEqual([]);
+});

@@ -5,7 +5,7 @@ import { plainText } from '../../../../player/wording/rich-text.ts';
 import { nodeGlyph } from '../../../../tui/picture/glyphs.ts';
 import { arrangePicture } from '../../../../tui/picture/picture.ts';
 import { isFull } from '../../../support/long.ts';
-import { at, openScenario, type SMALL } from '../../../support/ui/open-scenario.ts';
+import { at, openScenario, SMALL } from '../../../support/ui/open-scenario.ts';
 
 const churn = (seed: number, nodes: number) => `
 system: chord
@@ -178,8 +178,20 @@ it('gives unrelated repairs no label while a wrong result is shown', () => {
   for (const { process } of unrelated) expect(labels.get(process) ?? '').not.toContain('fixed');
 });
 
+it.each([
+  ['nodes: 8', /n6 \(14\)/],
+  ['participants: { alice-laptop: {}, bob: {}, carol-server: {}, frank-phone: {} }', /carol-server.{0,4}\(\d+\)/],
+])('names each identifier of the finger tables at 80 × 24, with %s', (nodes, label) => {
+  const text = `system: chord\nseed: 42\nduration: 9s\n${nodes}\nconfig: { idBits: 6 }`;
+  const screen = openScenario(text, { size: SMALL }).screen();
+  const successors = new Set(screen.matchAll(/\d→ ?(\d+)/g).map(([, identifier]) => identifier));
+  expect(successors.size).toBeGreaterThan(2);
+  for (const identifier of successors) expect(screen).toContain(`(${identifier})`);
+  expect(screen).toMatch(label);
+});
+
 it('explains the symbol of a paused peer in the help, since not each has a label', () => {
   const { press, screen } = drawAt(ring(60, 'faults: [ { at: 1s, pause: { nodes: any 30, for: 9s } } ]'), '1.1s');
-  press('?');
+  press('?', 'down');
   expect(screen()).toMatch(/◐ {2}paused/);
 });
