@@ -6,7 +6,7 @@ import { CLASS_NAMES } from './requests.ts';
 
 const NONE = '–';
 const MAX_NAMES = 3;
-const WITHOUT_TIME = { none: NONE, open: 'not repaired', unknown: 'not checked' } as const;
+const WITHOUT_TIME = { none: NONE, open: 'not repaired', unknown: 'not checked', unconfirmed: 'unconfirmed' } as const;
 
 /** The first cell of a row is its name. Times after `began` count from there. */
 export function formatIncidents({ incidents, beforeFaults }: IncidentTable): { head: string[]; rows: string[][] } {
@@ -49,7 +49,7 @@ export function nameIncident({ faults }: Pick<Incident, 'faults'>): string {
 
 /** `repaired after 4.312s`, `not repaired`. */
 export function summarizeRepair({ repair, repairedUs, beganUs }: Incident): string {
-  if (repair === 'unknown') return 'repair not checked';
+  if (repair === 'unknown' || repair === 'unconfirmed') return `repair ${WITHOUT_TIME[repair]}`;
   if (repair === 'none') return 'no property was false';
   return repair === 'done'
     ? `repaired after ${formatElapsed((repairedUs ?? beganUs) - beganUs)}`

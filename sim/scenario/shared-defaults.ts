@@ -5,6 +5,7 @@
 
 import { findBase } from '../contract/modification.ts';
 import type { DefaultSetting } from '../contract/system.ts';
+import { FROM_COMPARISON } from './common-names.ts';
 import { isAccepted } from './default-timeouts.ts';
 import type { Plan } from './plan.ts';
 import { setupOf } from './plan-of.ts';
@@ -22,7 +23,7 @@ type Chosen = ReadonlyMap<string, DefaultSetting>;
 
 /**
  * All plans of one system get the largest value that any of them derives, and that all of them
- * accept. A plan that writes a setting keeps it. Words, such as a variant's strategy, are not shared.
+ * accept. A plan that writes a setting keeps it. What a variant chooses, such as a strategy, is not shared.
  */
 export function shareDefaults(plans: readonly Plan[]): SharedDefaults {
   // A modified system has the settings of its base.
@@ -51,11 +52,15 @@ function chooseValues(plans: readonly Plan[]): { readonly chosen: Chosen; readon
   const byKey = Map.groupBy(plans.flatMap(listDefaults), ({ key }) => key);
   // The longest comes first, because a period must stay longer than the timeout within it.
   for (const [key, all] of [...byKey].map(sortValues).sort(([, a], [, b]) => compareValues(a[0], b[0]))) {
-    const from = all.find((each) => each.from !== null)?.from;
+    const reasons = all.flatMap((each) => each.from ?? []);
+    const from = reasons.find((reason) => reason !== FROM_COMPARISON) ?? reasons.at(0);
     if (from === undefined) continue;
     const values = [...Map.groupBy(all, ({ value }) => value).values()].map(([first]) => ({ ...first, from }));
+    if (from === FROM_COMPARISON && values.length === 1) continue;
     const suitsAll = (each: DefaultSetting) =>
-      typeof each.value === 'number' && plans.every((plan) => accepts(plan, new Map(chosen).set(key, each)));
+      typeof each.value === 'number' &&
+      from !== FROM_COMPARISON &&
+      plans.every((plan) => accepts(plan, new Map(chosen).set(key, each)));
     const shared = values.length === 1 ? values[0] : values.find(suitsAll);
     if (shared === undefined)
       unshared.push(`config.${key} is ${values.map(formatDefault).join(' or ')} (from ${from})`);

@@ -5,6 +5,7 @@ import type { SuperpeerTypes } from '../types.ts';
 export const publishing: Publishing<SuperpeerTypes> = {
   operation: 'addResource',
   arguments: () => ({ replace: true }),
+  copies: ['upload', 'download'],
   removals: ['removeResource', 'changeResource'],
   read(outcome) {
     if (outcome.kind === 'found') return { kind: 'holders', holders: [outcome.peer] };

@@ -5,7 +5,7 @@ scenario:
   Chord, 1 copy: { file: common.yaml, set: { config: { replicas: 1, republish: 30s } } }
   Chord, 1 copy, no republishing: { file: common.yaml, set: { config: { replicas: 1 } } }
   supernodes, no retries: { file: common.yaml, set: { system: supernode, config: { supernodes: 4, retries: 0, searchTimeout: 150ms } } }
-  gossip, fresh lists: { file: common.yaml, set: { system: gossip, config: { strategy: push-pull, t1: 2s, t2: 500ms, maxAge: 6s } } }
+  gossip, slow: { file: common.yaml, set: { system: gossip, config: { t1: 30s, t2: 2s } } }
 set: { measure.until: 6m }
 vary:
   holders:

@@ -49,7 +49,7 @@ describe('on a slow network', () => {
     'system: chord, config: { routing: recursive }',
     'system: news, variant: hardened, config: { standby: true }',
     'system: supernode, variant: hardened',
-    'system: superpeer, variant: comparison',
+    'system: superpeer, variant: hardened',
   ])('an earlier run of %s has the settings that it has on a fast one', (lines) => {
     const textWith = (network: string) => `{ ${lines}, duration: 1s, network: { ${network} } }`;
     const durations = (engine: string, network: string) =>

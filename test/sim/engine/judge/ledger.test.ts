@@ -15,7 +15,7 @@ import { fc, test } from '../../../support/property.ts';
 interface Reply {
   readonly says: string;
   readonly after?: number;
-  readonly peer?: number;
+  readonly peer?: number | readonly number[];
   readonly version?: number;
 }
 
@@ -50,7 +50,7 @@ const parrot = defineSystem({
     publishing: {
       operation: 'put',
       read({ says, peer, version }) {
-        if (says === 'holders') return { kind: says, holders: [peer] };
+        if (says === 'holders') return { kind: says, holders: [peer].flat() };
         return says === 'content' ? { kind: says, isFrom: ({ id }) => id === version } : { kind: says };
       },
     },
@@ -96,8 +96,8 @@ describe('the ledger', () => {
   test.each([
     ['correct', 'names the publisher', [put(1), get('holders', { peer: 1 })]],
     ['correct', 'has the content, while the publisher is down', [put(1), get('content', { version: 0 })], [crash]],
-    ['correct', 'misses a file that was not acknowledged', [put(1, { says: 'error' }), get('notFound')]],
-    ['correct', 'misses a file that is acknowledged meanwhile', [put(1, { after: 1 }), get('notFound', { after: 1 })]],
+    ['unstored', 'misses a file that was not acknowledged', [put(1, { says: 'error' }), get('notFound')]],
+    ['unstored', 'misses a file that is acknowledged meanwhile', [put(1, { after: 1 }), get('notFound', { after: 1 })]],
     [
       'correct',
       'names a peer that crashes meanwhile',
@@ -112,14 +112,28 @@ describe('the ledger', () => {
     ['misdirected', 'names a peer on the other side', [put(1), get('holders', { peer: 1 })], [cut]],
     ['superseded', 'has a replaced version', [put(1), put(2), get('content', { version: 0 })]],
     ['superseded', 'names the peer of a replaced version', [put(1), put(2), get('holders', { peer: 1 })]],
+    ['superseded', 'names that peer before the right one', [put(1), put(2), get('holders', { peer: [1, 2] })]],
+    ['correct', 'names that peer after the right one', [put(1), put(2), get('holders', { peer: [2, 1] })]],
     ['unpublished', 'names another peer', [put(1), get('holders', { peer: 2 })]],
     ['unpublished', 'has other content', [put(1), get('content', { version: 7 })]],
     ['gone', 'misses a file whose publisher is down', [put(1), get('notFound')], [crash]],
+    ['gone', 'misses a file whose publisher is paused', [put(1), get('notFound')], [{ at: '1.5s', pause: 1 }]],
     ['inconclusive', 'admits an incomplete search', [put(1), get('incomplete')]],
     ['error', 'is an error', [put(1), get('error')]],
     ['late', 'is true and late', [put(1), get('holders', { peer: 1, after: 5 })]],
   ])('says "%s" of a response that %s', (verdict, _, calls, faults = []) => {
     expect(play(calls, faults).history.at(-1)?.judgement?.verdict).toBe(verdict);
+  });
+
+  const report = (simulation: Simulation) => reportOf(simulation, { file: 'test.yaml', title: '', overrides: [] });
+
+  test.each([
+    [cut, 1, true],
+    [{ at: '1.5s', degrade: { between: [0, 1], loss: '100%' } }, 1, true],
+    [cut, 2, false],
+  ])('the fault %j has had an effect if it is why peer %i is no holder: %s', (fault, peer, hasEffect) => {
+    const { faults } = report(play([put(peer), get('holders', { peer })], [fault]));
+    expect(faults.find(({ isFault }) => isFault)?.nothingBecause === null).toBe(hasEffect);
   });
 
   /** From the script alone. Node 3 is down from `downAt` on, and makes no call after that. */
@@ -143,7 +157,7 @@ describe('the ledger', () => {
       return wasUp && valid.some((at) => calls[at].node === peer) ? unlessLate : 'wrong';
     }
     if (says !== 'notFound') return 'noResult';
-    if (owed.length === 0) return unlessLate;
+    if (owed.length === 0) return 'noResult';
     // A version that is acknowledged at the same instant may count or not.
     const isServed = (at: number) => ackAt(at) <= endOf(index) && (calls[at].node !== 3 || downAt > endOf(index));
     return valid.some((at) => isServed(at) && (ackAt(at) < endOf(index) || at < index)) ? 'wrong' : 'noResult';
@@ -187,9 +201,9 @@ describe('the ledger', () => {
     ['stays silent', [], { wrong: 0, noResult: 10 }],
   ])('fails a system that %s, whatever its own judge says', (_, replies, counts) => {
     const simulation = run({ ...load, config: { replies: [{ says: 'stored' }, ...replies] } });
-    const report = reportOf(simulation, { file: 'test.yaml', title: '', overrides: [] });
-    expect(sumRequests(report.requests)).toMatchObject({ correct: 0, total: 10, ...counts });
-    expect(report.result).toBe('failed');
+    const { requests, result } = report(simulation);
+    expect(sumRequests(requests)).toMatchObject({ correct: 0, total: 10, ...counts });
+    expect(result).toBe('failed');
   });
 });
 
@@ -232,6 +246,19 @@ describe('a scenario is refused', () => {
   test.each([
     ["with a bound on a verdict of the system's judge", { expect: { 'searches stale': 0 } }, '"requests wrong"'],
     ['with a removal of files', { script: { at: '5s', removeResource: {} } }, 'no removal of files'],
+    ['with a closed loop', { workload: [...base.workload, { request: { clients: 2 } }] }, 'failing slowly'],
+    ['with a closed loop of its own search', { workload: [...base.workload, { search: { clients: 2 } }] }, 'slowly'],
+    ['with its own write of a new name', { script: { at: '5s', upload: { resource: 'new-1' } } }, 'each write'],
+    [
+      'with its own write of a name that it publishes',
+      { workload: [{ publishFile: { rate: '1/s', file: 'a' } }], script: { at: '5s', addResource: { resource: 'a' } } },
+      'each write',
+    ],
+    [
+      'with its own write that may draw such a name',
+      { workload: [{ publishFile: { rate: '1/s', file: 'file-3' } }, { addResource: '1/s' }] },
+      'each write',
+    ],
     ["with the ledger's metric, but no ledger", { workload: [], expect: { 'requests wrong': 0 } }, '`publishFile`'],
     [
       'with `latest`, but no publication',
@@ -248,10 +275,41 @@ describe('a scenario is refused', () => {
     expect(() => loadText(JSON.stringify({ ...base, ...changes }))).toThrow(message);
   });
 
+  test('but not with its own writes of other names', () => {
+    const script = [
+      { at: '5s', addResource: { resource: 'b' } },
+      { at: '6s', addResource: {} },
+    ];
+    expect(loadText(JSON.stringify({ ...base, script })).ok).toBe(true);
+  });
+
   test('but not with a bound on good results, or on another operation', () => {
     const bounds = [{ 'searches good': '100%' }, { 'searches unserved': 0 }, { 'downloads stale': 0 }];
     expect(loadText(JSON.stringify({ ...base, expect: bounds })).ok).toBe(true);
   });
+});
+
+test.each([
+  ['to the end', {}],
+  ['until nobody asks for them', { latest: 8 }],
+])('a crash is not repaired if requests for lost files fail %s', (_, which) => {
+  const workload = [
+    { publishFile: { every: '2s', from: '5s' } },
+    { request: { every: '250ms', from: '9s', ...which } },
+  ];
+  const faults = { at: '20.5s', crash: ['a', 'b'] };
+  const participants = { a: {}, b: {}, c: {} };
+  const simulation = run({
+    system: 'supernode',
+    variant: 'comparison',
+    duration: '50s',
+    participants,
+    workload,
+    faults,
+  });
+  const [incident] = reportOf(simulation, { file: 'test.yaml', title: '', overrides: [] }).incidents;
+  expect(incident).toMatchObject({ repair: 'unconfirmed', repairedUs: null });
+  expect(incident.state).toMatch(/^the last request failed at [34]\d/);
 });
 
 test('each variation of a hunt keeps the publications', () => {
