@@ -6,13 +6,13 @@ import { Problems } from '../sim/scenario/errors/problem.ts';
 import { formatProblems } from '../sim/scenario/load.ts';
 import type { Plan } from '../sim/scenario/plan.ts';
 import { shareDefaults } from '../sim/scenario/shared-defaults.ts';
-import { combineLevels, type Factor, type Level, toOverride } from '../sim/scenario/vary/factors.ts';
+import { combineLevels, type Factor, type Level, SCENARIO_FACTOR, toOverride } from '../sim/scenario/vary/factors.ts';
 import type { LoadContext } from './context.ts';
 import { chooseScenario } from './find.ts';
 import { type Edits, loadSource, type Source } from './load.ts';
 import { InputError } from './process/errors.ts';
 import { readScenario } from './read.ts';
-import { isRemoval, listOverridden, parseFactors, readScenarioFactors, type VaryOptions } from './vary.ts';
+import { isRemoval, listOverridden, nameFactor, parseFactors, readScenarioFactors, type VaryOptions } from './vary.ts';
 
 export interface VariedSource extends Source {
   /** Its levels of the factors that have several. */
@@ -116,6 +116,10 @@ function listOverrides(levels: readonly Level[], given: readonly string[]): read
 /** In the order of a study's edits: a factor that chooses the system comes first. */
 function readFactors(file: string, options: VaryOptions, { env }: LoadContext): readonly Factor[] {
   const written = readScenarioFactors(readScenario(file, env, []), file, options);
+  if (!(SCENARIO_FACTOR in written) && options.vary?.some((option) => nameFactor(option) === SCENARIO_FACTOR))
+    throw new InputError(
+      `--vary ${SCENARIO_FACTOR}: runs side by side share one scenario file\n  hint: the command study compares several files, with the same options`,
+    );
   const problems = new Problems(file);
   const factors = parseFactors(written, options.vary ?? [], problems);
   if (!problems.none) throw new InputError(formatProblems(problems.sorted(), ''));

@@ -1,4 +1,4 @@
-/** The starter files in `scenarios/start/`: for each built-in system, a short scenario to copy and edit. */
+/** The starter files in `scenarios/start/`: for each built-in system, and for all five together, a short scenario to copy and edit. */
 import { existsSync } from 'node:fs';
 import { shippedScenarioPath } from './find.ts';
 import { commandName, type Env, resolveUserPath } from './process/user.ts';
@@ -12,7 +12,9 @@ export const STARTERS = {
   gossip: 'A new file spreads although a peer crashes',
 };
 
-export type StarterName = keyof typeof STARTERS;
+export const ALL_STARTERS = { ...STARTERS, five: 'Five systems meet the same fault' };
+
+export type StarterName = keyof typeof ALL_STARTERS;
 
 const isStarterName = (name: string): name is StarterName => Object.hasOwn(STARTERS, name);
 

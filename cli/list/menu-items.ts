@@ -8,7 +8,7 @@ import { shippedScenarioPath } from '../../loader/find.ts';
 import { portableJoin } from '../../loader/process/paths.ts';
 import { resolveUserPath } from '../../loader/process/user.ts';
 import { readTextAt } from '../../loader/read.ts';
-import { STARTERS, type StarterName } from '../../loader/starters.ts';
+import { ALL_STARTERS, type StarterName } from '../../loader/starters.ts';
 import { type ListedLesson, listLessons, orderLessons } from '../lesson/list.ts';
 import type { Shell } from '../shell/shell.ts';
 
@@ -99,8 +99,8 @@ export async function buildMenu({ env, systems }: Shell): Promise<MenuPage> {
 }
 
 function buildStarterPage(): MenuPage {
-  const items = (Object.keys(STARTERS) as StarterName[]).map(
-    (system): MenuItem => ({ name: `my-${system}`, shows: STARTERS[system], opens: { kind: 'starter', system } }),
+  const items = (Object.keys(ALL_STARTERS) as StarterName[]).map(
+    (system): MenuItem => ({ name: `my-${system}`, shows: ALL_STARTERS[system], opens: { kind: 'starter', system } }),
   );
   return createNumberedPage('Each of these writes a short scenario into this folder, for you to edit.', {
     'Starter files': items,

@@ -26,6 +26,9 @@ export function newScenario(named: string, system: StarterName, shell: Shell): E
     throw new InputError(`${file}: ${describeWriteFailure(error)}`);
   }
   const commands = Array.from(text.matchAll(/^# (?:Run|Sweep): +(.*)$/gm), ([, command]) => `  ${command}`);
-  printLines(shell, [`${escapeLine(file)} is a scenario of ${system}. Edit it, then run or sweep it:`, ...commands]);
+  printLines(shell, [
+    `${escapeLine(file)} is a scenario of ${system === 'five' ? 'all five systems' : system}. Edit it, then run or sweep it:`,
+    ...commands,
+  ]);
   return EXIT.ok;
 }

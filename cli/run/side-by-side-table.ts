@@ -130,11 +130,15 @@ function toJson({ sources, reports, runs, defaults }: Comparison, board: Board):
     result: (['failed', 'undecided'] as const).find((result) => results.includes(result)) ?? 'passed',
     differsFromUs: runs.differsFromUs,
     defaults,
-    runs: board.rows.map(({ label, period, strips, measured }, index) => ({
+    terms: board.terms,
+    period: board.window,
+    runs: board.rows.map(({ label, strips, measured, latencyUs, messages }, index) => ({
       label,
       levels: sources[index].levels,
       requests: measured,
-      sides: strips.flatMap(({ side, counts }) => (side === '' ? [] : { side, ...period, requests: counts })),
+      meanLatencyUs: latencyUs,
+      messagesPerPeerPerSecond: messages,
+      sides: strips.flatMap(({ side, counts }) => (side === '' ? [] : { side, ...board.window, requests: counts })),
       report: reportToJson(reports[index]),
     })),
   };

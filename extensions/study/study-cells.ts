@@ -91,7 +91,11 @@ export function buildCells(
       if (plan === null) return null;
       plans.push(plan);
     }
-    for (const [condition, text] of compareConditions(labels, plans.slice(-point.length)))
+    for (const [condition, text] of compareConditions(
+      labels,
+      plans.slice(-point.length),
+      typeof settings.scenario === 'string',
+    ))
       if (!unequal.has(condition)) unequal.set(condition, text);
   }
   const { overrides, lines } = shareDefaults(plans);

@@ -2,25 +2,24 @@
 
 import { formatNumber } from '../../sim/base/format.ts';
 import { BY_CHURN } from '../../sim/engine/observer.ts';
+import { allProcesses, type Simulation } from '../../sim/index.ts';
 import type { Firing } from '../../sim/observers/recovery/fault-log.ts';
-import type { Split } from '../../sim/observers/recovery/splits.ts';
+import { findSide, type Split } from '../../sim/observers/recovery/splits.ts';
 import { nameSide } from '../../sim/report/sides.ts';
 import type { TimeWindow } from '../../sim/scenario/plan.ts';
-import { describeCrash } from './crashes.ts';
-import { listHostsBySide } from './fairness.ts';
+import { describeClients, describeCrash } from './crashes.ts';
 import { formatTime } from './format.ts';
-import type { Track } from './track.ts';
+import { stopsProcesses, type Track } from './track.ts';
 
 export interface Faults {
   /** From the start of the first until the end of the last. Both are Infinity without a fault. */
   readonly window: TimeWindow;
   /** A name for that time. */
-  readonly noun: '' | 'host down' | 'partition' | 'churn' | 'faults';
+  readonly noun: '' | 'host down' | 'partition' | 'churn' | 'pause' | 'faults' | 'fault';
   readonly sentences: readonly string[];
-  /** Whether all began at one moment. Otherwise the time since the first says little. */
-  readonly isSingle: boolean;
-  /** The crashes of hosts. */
-  readonly crashes: readonly Firing[];
+  readonly firings: readonly Firing[];
+  /** The crashes and pauses of all but churn. */
+  readonly stops: readonly Firing[];
 }
 
 const MAX_SENTENCES = 3;
@@ -49,8 +48,8 @@ export function readFaults(track: Track, step: number, nowUs: number): Faults {
       ...shown.flatMap((firing) => describeFault(firing, endUs(firing), split, track)),
       ...(others.length > shown.length ? [`Further faults: ${formatNumber(others.length - shown.length)}.`] : []),
     ],
-    isSingle: churn.length === 0 && others.every(({ began }) => began.us === others[0].began.us),
-    crashes: others.filter(({ kind }) => kind === 'crashHost'),
+    firings: all,
+    stops: others.filter(({ kind }) => stopsProcesses(kind)),
   };
 }
 
@@ -61,7 +60,7 @@ const begins = (firing: Firing, split: Split | undefined): split is Split =>
 function nameFault(firing: Firing, split: Split | undefined): Faults['noun'] {
   if (isChurn(firing)) return 'churn';
   if (firing.kind === 'crashHost') return 'host down';
-  return begins(firing, split) ? 'partition' : 'faults';
+  return begins(firing, split) ? 'partition' : firing.kind === 'pause' ? 'pause' : 'fault';
 }
 
 function describeFault(firing: Firing, endUs: number, split: Split | undefined, track: Track): readonly string[] {
@@ -78,9 +77,16 @@ function describeFault(firing: Firing, endUs: number, split: Split | undefined, 
         : `From ${from} to ${until}, a partition separated ${a} from ${b}.`,
     ];
   }
-  const end = until === null ? [] : [`That ended at ${until}.`];
-  if (firing.kind !== 'crashHost') return [`At ${from}: ${simulation.faults[firing.fault].label}.`, ...end];
-  return [...describeCrash(firing, track), ...end];
+  const { label } = simulation.faults[firing.fault];
+  const began = firing.kind === 'crashHost' ? describeCrash(firing, track) : `At ${from}: ${label}.`;
+  const needsEnd = until !== null && (firing.kind === 'crashHost' || firing.isEndedByAction);
+  return [began, ...describeClients(firing, track), ...(needsEnd ? [`That ended at ${until}.`] : [])];
+}
+
+/** Sorted, for each side. */
+export function listHostsBySide(split: Split, simulation: Simulation): readonly (readonly string[])[] {
+  const bySide = Map.groupBy(allProcesses(simulation.world), ({ address }) => findSide(split, address));
+  return split.sides.map((_, side) => [...new Set(bySide.get(side)?.map(({ host }) => host))].sort());
 }
 
 /** The hosts west-1 and west-2 are "west". Otherwise the sides have the letters that the pictures give them. */

@@ -1,6 +1,6 @@
 /** Times, shares and lists, short enough for a row. */
 import { formatNumber } from '../../sim/base/format.ts';
-import { SECOND } from '../../sim/base/time.ts';
+import { MILLISECOND, SECOND } from '../../sim/base/time.ts';
 
 const MAX_LISTED = 5;
 
@@ -22,6 +22,15 @@ export function formatPercent(count: number, total: number): string {
   if (percent === 0 && count > 0) return '<1%';
   return percent === 100 && count < total ? '>99%' : `${percent}%`;
 }
+
+/** `84ms`, `1.25s`. */
+export function formatLatency(us: number | null): string {
+  if (us === null) return '–';
+  if (us > 0 && us < MILLISECOND) return '<1ms';
+  return us < SECOND ? `${Math.round(us / MILLISECOND)}ms` : `${formatNumber(us / SECOND, 3)}s`;
+}
+
+export const formatMessages = (rate: number | null) => (rate === null ? '–' : rate.toFixed(rate < 100 ? 1 : 0));
 
 export function formatList(names: readonly string[]): string {
   const shown =

@@ -4,9 +4,9 @@
  */
 import { maxOf } from '../../sim/base/collections.ts';
 import type { Action, Plan } from '../../sim/index.ts';
+import { findUnequalConditions, type UnequalCondition } from '../../sim/report/conditions.ts';
 import { actionLabel, toScriptEntry } from '../../sim/scenario/label.ts';
 import type { TimedInjection } from '../timeline/timeline.ts';
-import { Fairness } from './fairness.ts';
 import { Track } from './track.ts';
 
 export interface VariedRun {
@@ -41,6 +41,7 @@ export class Runs {
   readonly experiment: Experiment;
   readonly endUs: number;
   readonly stepUs: number;
+  readonly unequal: readonly UnequalCondition[];
   /** The last step that all runs have reached; −1 before the first. */
   ready = -1;
   /** What the user has done to all runs, in the order of time. */
@@ -53,7 +54,6 @@ export class Runs {
   private goal = -1;
   /** The latest injection, until the runs have reached it. */
   private untried: TimedInjection | null = null;
-  private fairness: Fairness | null = null;
   private readonly attempt: Attempt;
 
   constructor(experiment: Experiment, attempt: Attempt = (_, work) => work()) {
@@ -61,10 +61,16 @@ export class Runs {
     this.attempt = attempt;
     this.endUs = maxOf(experiment.runs.map(({ limitUs }) => limitUs));
     this.stepUs = roundUpStepUs(this.endUs / MAX_STEPS);
+    this.unequal = findUnequalConditions(
+      experiment.runs.map(({ plan }) => plan),
+      true,
+    );
   }
 
-  get differsFromUs(): Fairness['differsFromUs'] {
-    return this.fairness?.differsFromUs ?? {};
+  /** For the hosts, the faults and the requests; missing if they are the same in all runs. */
+  get differsFromUs(): Readonly<Record<string, number>> {
+    const latestFirst = this.unequal.toSorted((a, b) => b.fromUs - a.fromUs);
+    return Object.fromEntries(latestFirst.flatMap(({ subject, fromUs }) => (subject ? [[subject, fromUs]] : [])));
   }
 
   /** The last step at or before that time. The end is always a step. */
@@ -84,8 +90,6 @@ export class Runs {
       this.ready = this.goal;
       const timeUs = this.timeOf(this.ready);
       for (const injection of this.injections) if (injection.timeUs === timeUs) this.carryOut(injection);
-      this.fairness ??= new Fairness(this.tracks);
-      this.fairness.update(timeUs);
     }
     return true;
   }
@@ -122,10 +126,7 @@ export class Runs {
     this.injections = [...this.injections, injection].sort((a, b) => a.timeUs - b.timeUs);
     this.untried = injection;
     if (this.ready !== step || this.goal !== step) this.restart();
-    else {
-      this.carryOut(injection);
-      this.fairness?.update(timeUs);
-    }
+    else this.carryOut(injection);
   }
 
   /** Back to the runs as they are written. */
@@ -148,6 +149,5 @@ export class Runs {
     this.ready = -1;
     this.goal = -1;
     this.tracks = [];
-    this.fairness = null;
   }
 }

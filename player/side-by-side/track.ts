@@ -4,15 +4,17 @@
  */
 
 import { OVERDUE } from '../../sim/contract/engine-verdicts.ts';
-import { NOT_STORED } from '../../sim/contract/ledger.ts';
 import type { Address, OperationId } from '../../sim/contract/protocol-types.ts';
 import type { OperationRecord } from '../../sim/contract/world.ts';
+import { BY_CHURN } from '../../sim/engine/observer.ts';
 import { endsFaults } from '../../sim/faults/kinds.ts';
-import { type Plan, Simulation } from '../../sim/index.ts';
-import type { Firing } from '../../sim/observers/recovery/fault-log.ts';
+import { allProcesses, type Plan, Simulation } from '../../sim/index.ts';
+import { isFalseAlarm } from '../../sim/observers/recovery/condition.ts';
+import { type Firing, isEndedByRestart } from '../../sim/observers/recovery/fault-log.ts';
 import type { Split } from '../../sim/observers/recovery/splits.ts';
 import { type RequestCounts, type Result, resultOf, UNSERVED_RESULT } from '../../sim/report/requests.ts';
 import { scoreSides } from '../../sim/report/sides.ts';
+import { findPeerRole } from '../../sim/scenario/common-names.ts';
 import { overdueAfterUs } from '../../sim/scenario/deadlines.ts';
 import type { TimedInjection } from '../timeline/timeline.ts';
 
@@ -20,8 +22,6 @@ export interface TrackedRequest {
   readonly startUs: number;
   /** Null if no process had such clients. */
   readonly client: Address | null;
-  /** What it asks for: a file of the ledger, or else the operation. Undefined if no process accepted it. */
-  readonly subject: unknown;
   /** The time since the latest publication of its file began; undefined for all but requests for such files. */
   readonly fileAgeUs?: number | undefined;
   /** If it is still pending after this time, it has no result. */
@@ -33,8 +33,8 @@ export interface TrackedRequest {
 interface RequestEnd {
   readonly us: number;
   readonly result: Result;
-  /** A correct "no such file". */
-  readonly isNotStored: boolean;
+  /** For a failure: whether its client or its publisher stood falsely declared dead, or had declared another so. */
+  readonly hadFalseAlarm: boolean;
   /** Why no process accepted it. */
   readonly cause?: string;
 }
@@ -45,7 +45,14 @@ export interface SplitReading {
   readonly scores: readonly RequestCounts[];
 }
 
-/** What a run had when a host crashed. Processes that start later must not change what is said about the crash. */
+/** The sums up to some moment. Servers send messages too, but count as no peers, so that all systems have the same divisor. */
+export interface Traffic {
+  readonly nowUs: number;
+  readonly messages: number;
+  readonly peerUs: number;
+}
+
+/** What a run had when processes stopped. Those that start later must not change what is said about that. */
 export interface Census {
   /** How many processes had been started. */
   readonly size: number;
@@ -64,6 +71,8 @@ export function resultAt({ end, dueUs }: TrackedRequest, nowUs: number): Result 
   return nowUs > dueUs ? OVERDUE_RESULT : UNFINISHED;
 }
 
+export const stopsProcesses = (kind: string) => kind === 'pause' || isEndedByRestart(kind);
+
 export class Track {
   readonly simulation: Simulation;
   /** In the order of their starts. */
@@ -72,19 +81,25 @@ export class Track {
   readonly readings: (SplitReading | null)[] = [];
   /** For each of those steps: how many processes had been started. */
   readonly sizes: number[] = [];
-  /** For each crash of a host, by its moment. */
+  readonly traffic: Traffic[] = [];
+  /** The ordinary peers that ran after the latest disturbance. */
+  private peers = { sinceUs: -1 as number | null, count: 0 };
+  /** For each fault that stops processes, by its moment. */
   private readonly censuses = new Map<Firing['began'], Census>();
   private readonly limitUs: number;
-  private readonly publishedUs = new Map<string, number>();
+  /** The latest of each file. */
+  private readonly publications = new Map<string, OperationRecord>();
   private seenFirings = 0;
-  private readonly pending = new Map<OperationId, TrackedRequest>();
+  private readonly pending = new Map<OperationId, readonly [TrackedRequest, publisher: Address | undefined]>();
   /** How many of the run's bad requests it has searched for unserved ones. */
   private seenBad = 0;
 
   constructor(plan: Plan, limitUs: number) {
+    // A script may begin an operation before the constructor returns.
+    const created = (simulation: Simulation) => Object.assign(this, { simulation });
     const began = (record: OperationRecord) => this.onBegan(record);
     const ended = (record: OperationRecord) => this.onEnded(record);
-    this.simulation = new Simulation(plan, { observer: { isMuted: true, began, ended } });
+    this.simulation = new Simulation(plan, { observer: { isMuted: true, created, began, ended } });
     this.limitUs = limitUs;
   }
 
@@ -93,7 +108,20 @@ export class Track {
     while (this.simulation.runUntil(Math.min(timeUs, this.limitUs), SLICE) >= SLICE) if (isTimeUp()) return false;
     this.readings.push(this.read());
     this.sizes.push(this.simulation.world.size);
+    this.traffic.push(this.readTraffic());
     return true;
+  }
+
+  private readTraffic(): Traffic {
+    const { nowUs, counters, lastDisturbanceUs, world, plan } = this.simulation;
+    const last = this.traffic.at(-1) ?? { nowUs, peerUs: 0 };
+    const peerUs = last.peerUs + this.peers.count * (nowUs - last.nowUs);
+    if (this.peers.sinceUs !== lastDisturbanceUs) {
+      const peerRole = findPeerRole(plan.system);
+      const running = allProcesses(world).filter(({ role, status }) => role === peerRole && status === 'up');
+      this.peers = { sinceUs: lastDisturbanceUs, count: running.length };
+    }
+    return { nowUs, messages: counters.sent, peerUs };
   }
 
   /** Carries out the action at the last step, unless the run has ended before. @returns whether it has changed anything. */
@@ -130,32 +158,41 @@ export class Track {
     this.addUnserved();
     const { firings } = this.simulation.observers.faultLog;
     for (const firing of firings.slice(this.seenFirings))
-      if (firing.kind === 'crashHost') this.censuses.set(firing.began, this.takeCensus(firing));
+      if (firing.fault !== BY_CHURN && stopsProcesses(firing.kind))
+        this.censuses.set(firing.began, this.takeCensus(firing));
     this.seenFirings = firings.length;
     const split = this.simulation.observers.splits.list.at(-1);
     return split === undefined ? null : { split, scores: scoreSides(split, this.simulation) };
   }
 
-  private onBegan({ id, issuer, operation, startUs }: OperationRecord): void {
+  private onBegan(record: OperationRecord): void {
+    const { id, issuer, operation, startUs } = record;
     const { simulation } = this;
     this.addUnserved();
     const dueUs = startUs + overdueAfterUs(simulation.plan, operation.kind);
     const file = simulation.findFile(id);
     const isPublication = operation.kind === simulation.plan.system.builtIn?.publishing.operation;
-    if (file !== undefined && isPublication) this.publishedUs.set(file, startUs);
-    const publishedUs = file === undefined || isPublication ? undefined : this.publishedUs.get(file);
-    const fileAgeUs = publishedUs === undefined ? undefined : startUs - publishedUs;
-    const request = { startUs, client: issuer, subject: file ?? operation, fileAgeUs, dueUs, end: null };
+    if (file !== undefined && isPublication) this.publications.set(file, record);
+    const source = file === undefined || isPublication ? undefined : this.publications.get(file);
+    const request = { startUs, client: issuer, fileAgeUs: source && startUs - source.startUs, dueUs, end: null };
     this.requests.push(request);
-    this.pending.set(id, request);
+    this.pending.set(id, [request, source?.issuer]);
   }
 
   private onEnded(record: OperationRecord): void {
-    const request = this.pending.get(record.id);
+    const [request, publisher] = this.pending.get(record.id) ?? [];
     if (request === undefined) return;
     this.pending.delete(record.id);
-    const isNotStored = record.judgement?.why === NOT_STORED;
-    request.end = { us: this.simulation.nowUs, result: resultOf(record, this.simulation), isNotStored };
+    const result = resultOf(record, this.simulation);
+    const hadFalseAlarm = result.class !== 'correct' && this.hasFalseAlarm([request.client, publisher]);
+    request.end = { us: this.simulation.nowUs, result, hadFalseAlarm };
+  }
+
+  private hasFalseAlarm(among: readonly unknown[]): boolean {
+    return this.simulation.reactions.latest.some(
+      ({ address, loss }) =>
+        loss !== null && isFalseAlarm(loss) && (among.includes(address) || among.includes(loss.address)),
+    );
   }
 
   private addUnserved(): void {
@@ -164,8 +201,8 @@ export class Track {
       const request = badRequests[this.seenBad];
       if (!('cause' in request)) continue;
       const { atUs, process, cause } = request;
-      const end = { us: atUs, result: UNSERVED_RESULT, isNotStored: false, cause };
-      this.requests.push({ startUs: atUs, client: process, subject: undefined, dueUs: atUs, end });
+      const end = { us: atUs, result: UNSERVED_RESULT, hadFalseAlarm: this.hasFalseAlarm([process]), cause };
+      this.requests.push({ startUs: atUs, client: process, dueUs: atUs, end });
     }
   }
 }

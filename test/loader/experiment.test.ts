@@ -12,6 +12,11 @@ writeFiles(folder, {
   'near.csv': '0,10\n10,0\n',
   'far.csv': '0,90\n90,0\n',
   'ring.yaml': 'system: chord\nnodes: 2\nduration: 1s\nnetwork: { matrix: { file: near.csv } }\n',
+  'numbers.yaml':
+    'system: chord\nduration: 1s\nvary: { n: { 3: { nodes: 3 }, 1.10: { nodes: 2 }, 1: { nodes: 1 } } }\n',
+  'typo.yaml': 'system: chord\nworkload: { lookup: { rate: 4/s }\nvary: { n: { a: {}, b: {} } }\n',
+  'zero.yaml':
+    'system: chord\nduration: 1s\nscript: [{ after-event: 4, at: 0s, keep-time: true, lookup: { node: n0, key: 1 } }]\nnodes: 4\n',
   'levels.yaml': `system: chord
 nodes: 2
 duration: 9s
@@ -91,4 +96,27 @@ test.each([
 ])('a map is a level like any other in --vary churn=%s', async (levels, counts) => {
   const { plans } = await loadLevels(`churn=${levels}`);
   expect(plans.map(({ churn }) => churn.length)).toEqual(counts);
+});
+
+test.each([
+  ['n', ['3', '1.10', '1']],
+  ['n=3,1', ['3', '1']],
+  ['n=1,1.10', ['1', '1.10']],
+])('the levels of --vary %s keep their text and their order', async (vary, labels) => {
+  const context = { env: {}, systems: async () => systems };
+  const { sources } = await loadExperiment(join(folder, 'numbers.yaml'), { vary: [vary] }, context);
+  expect(sources.map(({ label }) => label)).toEqual(labels);
+});
+
+test.each([
+  ['typo.yaml', 'n', /typo\.yaml:\d.*not YAML/],
+  ['ring.yaml', 'scenario=ring.yaml,levels.yaml', /the command study compares several files/],
+])('%s with --vary %s is refused for what is wrong', async (file, vary, message) => {
+  const { code, err } = await command([join(folder, file), '--vary', vary, '--json']);
+  expect([code, err]).toEqual([2, expect.stringMatching(message)]);
+});
+
+test('an operation that begins with the run counts in its row', async () => {
+  const { out } = await command([join(folder, 'zero.yaml'), '--vary', 'seed=1,2', '--json']);
+  expect(JSON.parse(out).runs.map(({ requests }) => requests.total)).toEqual([1, 1]);
 });

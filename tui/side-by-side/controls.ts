@@ -1,4 +1,4 @@
-/** The keys of the screen with several runs. Those for time are the dashboard's. Enter opens one run in an ordinary dashboard. */
+/** The keys of the screen with several runs. Those for time are the dashboard's. Enter leads to one run. */
 
 import { REAL_TIME } from '../../player/pacing/speed.ts';
 import type { SessionResult } from '../../player/session/state.ts';
@@ -38,6 +38,7 @@ export type Overlay =
       readonly wasPlaying: boolean;
     }
   | { readonly kind: 'go-to'; readonly text: string; readonly isRefused: boolean }
+  | { readonly kind: 'facts' }
   | { readonly kind: 'help'; readonly scroll: number };
 
 export const FAULT_KEYS: Readonly<Record<string, HostFault>> = { c: 'crash', r: 'restart', p: 'partition', h: 'heal' };
@@ -132,6 +133,7 @@ export class SideBySideControls {
     else if (overlay?.kind === 'what-if') this.pressInMenu(key, overlay);
     else if (overlay?.kind === 'go-to') this.pressInPrompt(key, overlay.text);
     else if (overlay?.kind === 'help') this.pressInHelp(action, overlay.scroll);
+    else if (overlay?.kind === 'facts') this.pressInFacts(action);
     else if (action !== null) this.perform(action);
     if (this.opened === null) options.changed();
   }
@@ -149,11 +151,17 @@ export class SideBySideControls {
     else if (name === 'help') this.overlay = { kind: 'help', scroll: 0 };
     else if (name === 'repaint') options.repaint?.();
     else if (name === 'quit') options.quit();
-    else if (name === 'enter' && board !== null) this.open();
+    else if (name === 'enter' && board !== null) this.overlay = { kind: 'facts' };
     else if (name === 'what if' && board !== null) {
       session.act({ kind: 'pause' });
       this.overlay = { kind: 'what-if', hosts: session.listHosts(), cursor: 0, marked: [], wasPlaying: isPlaying };
     }
+  }
+
+  private pressInFacts(action: ActionName | null): void {
+    if (action === 'up' || action === 'down') this.perform(action);
+    else this.overlay = null;
+    if (action === 'enter') this.open();
   }
 
   private open(): void {
@@ -198,7 +206,7 @@ export class SideBySideControls {
     const page = this.size.rows - 4;
     const moves: Partial<Record<ActionName, number>> = { up: -1, down: 1, 'page up': -page, 'page down': page };
     const move = action === null ? undefined : moves[action];
-    const last = countHiddenHelp(this.read().board?.rows[this.selected], this.size);
+    const last = countHiddenHelp(this.size);
     if (move !== undefined) this.overlay = { kind: 'help', scroll: Math.max(0, Math.min(last, scroll + move)) };
     else if (action === 'close' || action === 'help' || action === 'quit') this.overlay = null;
   }

@@ -1,5 +1,4 @@
-/** The help page of several runs: their keys, how to read a row, and all facts of the selected one. */
-import type { BoardRow } from '../../player/side-by-side/board.ts';
+/** The help page of several runs: their keys, and how to read a row. */
 import { Dialog } from '../components/dialog.tsx';
 import { innerSize, sectionLines } from '../components/help.tsx';
 import { CLOSE, SCROLL } from '../components/key-hints.ts';
@@ -10,7 +9,7 @@ import type { Size } from '../screen/surface.ts';
 const KEYS = [
   ['space', 'Play or pause all runs.'],
   ['↑ ↓', 'Select a run.'],
-  ['⏎', 'Open the selected run in the dashboard. Esc returns.'],
+  ['⏎', 'List all causes of the selected run. Again, open it in the dashboard.'],
   ['x', 'What if? Crash, restart or partition hosts, in all runs.'],
   ['t', 'Take back your faults.'],
   ['← → < >', 'One second, or ten, back or forward.'],
@@ -26,33 +25,21 @@ const MARKS = [
   ['Ø', 'Some were wrong, and more had no result.'],
   ['…', 'Most still wait, or waited until the fault had ended.'],
   ['total', 'The requests that the shares count. Waiting ones are not among them.'],
+  ['latency', 'The mean time of the correct results. Gossip needs no message for one.'],
+  ['msgs', 'What all processes sent, servers included, for each running peer and second.'],
 ] as const;
 
-function listLines(row: BoardRow | undefined, size: Size): readonly Line[] {
-  const columns = size.columns - 6;
-  const facts = row?.facts.map((fact) => ['-', fact] as const) ?? [];
-  return [
-    ...sectionLines('Keys', KEYS, columns),
-    ...sectionLines('A mark in a row', MARKS, columns),
-    ...(facts.length === 0 ? [] : sectionLines(`All facts about ${row?.label}`, facts, columns)),
-  ];
+function listLines({ columns }: Size): readonly Line[] {
+  return [...sectionLines('Keys', KEYS, columns - 6), ...sectionLines('A row', MARKS, columns - 6)];
 }
 
 /** How far the page can scroll. */
-export function countHiddenHelp(row: BoardRow | undefined, size: Size): number {
-  return listLines(row, size).length - innerSize(size).rows;
-}
+export const countHiddenHelp = (size: Size) => listLines(size).length - innerSize(size).rows;
 
-interface HelpProps {
-  readonly row: BoardRow | undefined;
-  readonly size: Size;
-  readonly scroll: number;
-}
-
-export function Help({ row, size, scroll }: HelpProps) {
+export function Help({ size, scroll }: { readonly size: Size; readonly scroll: number }) {
   return (
     <Dialog title="Help" keys={[SCROLL, CLOSE]} size={size}>
-      <ScrollView lines={listLines(row, size)} first={scroll} size={innerSize(size)} />
+      <ScrollView lines={listLines(size)} first={scroll} size={innerSize(size)} />
     </Dialog>
   );
 }

@@ -1,22 +1,26 @@
 /** The board of several runs as lines of text, for the dashboard and for the table that the command prints. */
-import type { Board, BoardRow, Strip } from '../../player/side-by-side/board.ts';
-import { formatPercent, formatTime } from '../../player/side-by-side/format.ts';
+import type { Board } from '../../player/side-by-side/board.ts';
+import { formatLatency, formatMessages, formatPercent, formatTime } from '../../player/side-by-side/format.ts';
 import { type Mark, markCell } from '../../player/side-by-side/marks.ts';
+import type { BoardRow, Strip } from '../../player/side-by-side/rows.ts';
 import { maxOf } from '../../sim/base/collections.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import { formatDuration } from '../../sim/base/time.ts';
 import { CLASS_NAMES, ENDED_CLASSES } from '../../sim/report/requests.ts';
-import { type Line, muted, plain, spansWidth, strong, styled, warn, wrapSpans } from '../screen/spans.ts';
-import { ACCENT, BAD, bold, GOOD, inverted, MUTED, PLAIN, type Span, STRONG } from '../screen/style.ts';
-import { clipAmong, pad, widthOf, wrap, wrapWithin } from '../screen/width.ts';
+import { type Line, muted, plain, strong, styled, warn, wrapSpans } from '../screen/spans.ts';
+import { ACCENT, BAD, bold, GOOD, inverted, MUTED, type Span, STRONG } from '../screen/style.ts';
+import { clipAmong, pad, widthOf, wrapWithin } from '../screen/width.ts';
 
 /** A label, with the cursor before it. Longer ones are cut. */
-const LABEL_COLUMNS = { least: 11, most: 22 };
+const LABEL_COLUMNS = { least: 10, most: 22 };
 const SIDE_COLUMNS = 5;
 /** Red and blue: the colour of warnings is too near to red. */
 const STYLES = { correct: GOOD, wrong: bold(BAD), noResult: bold(ACCENT) };
-const WIDTHS = { correct: 7, wrong: 6, noResult: 10, total: 6 };
+const WIDTHS = { correct: 8, wrong: 6, noResult: 10, total: 6 };
 const SHARE_COLUMNS = Object.values(WIDTHS).reduce((a, b) => a + b);
+/** A narrow terminal has no room for it beside the shares. */
+const formatPrice = (columns: number, latency = '', messages = '') =>
+  columns < 76 ? '' : pad(latency, 8, 'right') + pad(messages, 7, 'right');
 /** From this share on, the ring of "no result" is a capital. */
 const MANY = 1 / 3;
 
@@ -26,7 +30,7 @@ function measureLabels(labels: readonly string[]): number {
 
 /** How many cells a strip may have, with its borders. */
 export function countCells(labels: readonly string[], columns: number): number {
-  return Math.max(8, columns - measureLabels(labels) - SIDE_COLUMNS - SHARE_COLUMNS);
+  return Math.max(8, columns - measureLabels(labels) - SIDE_COLUMNS - formatPrice(columns).length - SHARE_COLUMNS);
 }
 
 export class BoardLines {
@@ -47,18 +51,16 @@ export class BoardLines {
 
   /** What has happened, whether the comparison is fair, and the heads of the columns. */
   drawHead(leastSentenceRows = 0): readonly Line[] {
-    const { faults, remarks, conditions, isFair, phases, period, isJudged } = this.board;
+    const { faults, terms, conditions, isFair, phases, period, isJudged } = this.board;
     const sentences = (texts: readonly string[], paint: (text: string) => Span) =>
       selectFacts(texts, this.columns - 1, Infinity).map((line) => [plain(' '), paint(line)]);
-    const names = this.joinPhases((index) => [muted(pad(phases[index].name, phases[index].cells))]);
     const heads = ENDED_CLASSES.map((name) =>
       styled(pad(name === 'correct' && !isJudged ? 'done' : CLASS_NAMES[name], WIDTHS[name], 'right'), STYLES[name]),
     );
     const margin = (text: string) => muted(pad(widthOf(text) < this.indent ? ` ${text}` : '', this.indent));
-    const hasVariants = this.board.rows.some(({ variant }) => variant !== '');
     const said = [
       ...sentences(faults, strong),
-      ...sentences(remarks, plain),
+      ...sentences(terms, muted),
       ...sentences(conditions, isFair ? muted : warn),
     ];
     return [
@@ -66,22 +68,30 @@ export class BoardLines {
       ...Array<Line>(Math.max(0, leastSentenceRows - said.length)).fill([]),
       [
         margin(`1 mark = ${formatDuration(phases[0].cellUs)}`),
-        muted(this.drawRuler()),
+        muted(
+          this.drawLabels(phases.map(({ fromUs }) => formatTime(fromUs))) + formatPrice(this.columns, 'mean', 'msgs/'),
+        ),
         plain(pad(period, SHARE_COLUMNS, 'right')),
       ],
-      [margin(hasVariants ? 'run (variant)' : 'run'), ...names, ...heads, muted(pad('total', WIDTHS.total, 'right'))],
+      [
+        margin('run'),
+        muted(this.drawLabels(phases.map(({ name }) => name)) + formatPrice(this.columns, 'latency', 'peer/s')),
+        ...heads,
+        muted(pad('total', WIDTHS.total, 'right')),
+      ],
     ];
   }
 
-  /** The start of each phase that has room for it, and the end. */
-  private drawRuler(): string {
-    const { phases } = this.board;
-    const starts = phases
-      .map(({ fromUs, cells }) => (cells >= formatTime(fromUs).length ? formatTime(fromUs) : '').padEnd(cells))
-      .join(' ');
-    const end = ` ${formatTime(phases[phases.length - 1].untilUs)}`;
-    const hasRoom = starts.trimEnd().length + end.length <= this.stripColumns;
-    return hasRoom ? starts.slice(0, this.stripColumns - end.length) + end : starts;
+  /** Each at the start of its phase. All but the first may reach into the next phase, which then has none. */
+  private drawLabels(labels: readonly string[]): string {
+    let [text, start] = ['', 0];
+    for (const [index, { cells }] of this.board.phases.entries()) {
+      const room = index === 0 ? cells : this.stripColumns - start;
+      if ((index === 0 || text.length < start) && labels[index].length <= room)
+        text = text.padEnd(start) + labels[index];
+      start += cells + 1;
+    }
+    return text.padEnd(this.stripColumns);
   }
 
   /** @param rows the most that it may take. It takes at least one for each strip. */
@@ -93,25 +103,17 @@ export class BoardLines {
       strong(isSelected ? '▸' : ' '),
       styled(pad(name, labelColumns - 1), isSelected ? inverted(STRONG) : STRONG),
     ];
-    const variant = [muted(pad(row.variant === '' ? '' : `(${row.variant})`, labelColumns))];
-    const blank = [plain(' '.repeat(labelColumns))];
-    const strips = row.strips.map((strip, index) => [...([label, variant][index] ?? blank), ...this.drawStrip(strip)]);
-    // Without a line between them, a variant is read as the start of a sentence.
-    const gap = row.variant === '' ? plain(' ') : muted('│ ');
-    // Below several strips, the column of the labels is free.
-    const [first, rest] =
-      strips.length === 1
-        ? [
-            [...variant, gap],
-            [...blank, gap],
-          ]
-        : [[plain('   ')], [plain('   ')]];
-    const facts = selectFacts(row.facts, this.columns - spansWidth(first), rows - strips.length);
-    const below = facts.length === 0 && strips.length === 1 && rows > 1 ? [''] : facts;
-    return [...strips, ...below.map((text, index) => [...(index === 0 ? first : rest), plain(text)])];
+    const price = formatPrice(this.columns, formatLatency(row.latencyUs), formatMessages(row.messages));
+    const strips = row.strips.map((strip, index) =>
+      index === 0
+        ? [...label, ...this.drawStrip(strip, price)]
+        : [plain(' '.repeat(labelColumns)), ...this.drawStrip(strip, formatPrice(this.columns))],
+    );
+    const below = selectFacts([...row.own, ...row.cause], this.columns - 3, rows - strips.length);
+    return [...strips, ...below.map((text) => [plain(`   ${text}`)])];
   }
 
-  private drawStrip({ side, cells, counts }: Strip): Line {
+  private drawStrip({ side, cells, counts }: Strip, price: string): Line {
     const shares = ENDED_CLASSES.map((name) =>
       styled(
         pad(formatPercent(counts[name], counts.total), WIDTHS[name], 'right'),
@@ -120,14 +122,14 @@ export class BoardLines {
     );
     return [
       plain(pad(side.replace('side ', ''), SIDE_COLUMNS)),
-      ...this.joinPhases((index) => cells[index].map((cell) => drawMark(markCell(cell)))),
+      ...cells.flatMap((phase, index) => [
+        ...(index > 0 ? [plain('│')] : []),
+        ...phase.map((cell) => drawMark(markCell(cell))),
+      ]),
+      plain(price),
       ...shares,
       muted(pad(formatTotal(counts.total), WIDTHS.total, 'right')),
     ];
-  }
-
-  private joinPhases(draw: (index: number) => Line): Line {
-    return this.board.phases.flatMap((_, index) => [...(index > 0 ? [styled('│', PLAIN)] : []), ...draw(index)]);
   }
 
   /** A list if it fits, with the names of the traits if they fit too. @param rows the most that they may take. */
@@ -194,14 +196,13 @@ function formatTotal(total: number): string {
   return total < 1e6 ? `${Math.floor(total / 1000)}k` : `${formatNumber(total / 1e6, 2)}M`;
 }
 
-/** As many whole facts as fit, the most important first. None is broken, unless it is longer than a line. */
+/** As many lines as fit, the most important facts first. None is broken, unless it is longer than a line. */
 function selectFacts(facts: readonly string[], columns: number, rows: number): readonly string[] {
   const lines: string[] = [];
   for (const fact of facts) {
     const last = lines.at(-1);
-    const parts = wrap(fact, columns);
     if (last !== undefined && widthOf(`${last} ${fact}`) <= columns) lines[lines.length - 1] = `${last} ${fact}`;
-    else if (lines.length + parts.length <= rows) lines.push(...parts);
+    else if (lines.length < rows) lines.push(...wrapWithin(fact, columns, rows - lines.length));
   }
   return lines;
 }

@@ -3,16 +3,17 @@ import { Box } from 'ink';
 import { speedText } from '../../player/pacing/speed.ts';
 import type { Board } from '../../player/side-by-side/board.ts';
 import { formatTime } from '../../player/side-by-side/format.ts';
+import type { BoardRow } from '../../player/side-by-side/rows.ts';
 import type { SideBySideState } from '../../player/side-by-side/session.ts';
 import { maxOf, sumOf } from '../../sim/base/collections.ts';
 import { Compositor } from '../components/compositor.tsx';
 import { Dialog } from '../components/dialog.tsx';
-import { CANCEL, keySpans } from '../components/key-hints.ts';
+import { CANCEL, CLOSE, type KeyHint, keySpans } from '../components/key-hints.ts';
 import { Drawing, Lines } from '../components/text.tsx';
 import type { DashboardProps } from '../dashboard.tsx';
 import { accent, fitGroups, type Line, muted, plain, spansWidth, strong, warn } from '../screen/spans.ts';
 import { type Size, Surface } from '../screen/surface.ts';
-import { pad, widthOf } from '../screen/width.ts';
+import { pad, widthOf, wrap } from '../screen/width.ts';
 import { FAULT_KEYS, type Overlay, type SideBySideControls } from './controls.ts';
 import { Help } from './help.tsx';
 import { BoardLines } from './lines.ts';
@@ -21,8 +22,8 @@ interface ScreenProps extends Pick<DashboardProps, 'onFrame'> {
   readonly controls: SideBySideControls;
 }
 
-/** Only rows with room for more lines of facts are separated by an empty one. */
-const ROOMY_FACTS = 5;
+/** A row needs no more lines below its strips. */
+const MAX_BELOW = 4;
 /** The head has them from the start, so that the rows do not move when a fault begins. */
 const SENTENCE_ROWS = 3;
 
@@ -32,11 +33,12 @@ export function SideBySideScreen({ controls, onFrame }: ScreenProps) {
   return (
     <Compositor size={size} onFrame={(frame) => onFrame(frame.styledRows(theme))}>
       {overlay?.kind === 'help' ? (
-        <Help row={board?.rows[controls.selected]} size={size} scroll={overlay.scroll} />
+        <Help size={size} scroll={overlay.scroll} />
       ) : (
         <Drawing surface={drawScreen(controls)} />
       )}
       {overlay?.kind === 'what-if' && board !== null && <HostMenu menu={overlay} board={board} size={size} />}
+      {overlay?.kind === 'facts' && board !== null && <Facts row={board.rows[controls.selected]} size={size} />}
     </Compositor>
   );
 }
@@ -49,7 +51,7 @@ function drawScreen(controls: SideBySideControls): Surface {
   const quit = keySpans({ key: '?', does: 'help ' }, { key: 'q', does: 'quit ' });
   drawSplitRow(surface, size.rows - 1, drawFooter(state, overlay, size.columns - spansWidth(quit)), quit);
   if (state.board === null) return surface;
-  const lines = new BoardLines(state.board, size.columns);
+  const lines = new BoardLines(size.rows < 20 ? { ...state.board, terms: [] } : state.board, size.columns);
   const [head, legend] = [lines.drawHead(size.rows < 24 ? 0 : SENTENCE_ROWS), lines.drawLegend()];
   const { length } = state.board.rows;
   const room = size.rows - 2 - head.length;
@@ -75,13 +77,12 @@ function drawSplitRow(surface: Surface, y: number, left: Line, right: Line): voi
  */
 function fitRows(board: Board, lines: BoardLines, selected: number, room: number): readonly Line[] {
   const strips = countStrips(board);
-  const height = Math.max(strips, Math.floor(room / board.rows.length));
+  const height = Math.max(strips, Math.min(strips + MAX_BELOW, Math.floor(room / board.rows.length)));
   const isCut = height * board.rows.length > room;
   const shown = Math.max(1, Math.floor((room - Number(isCut)) / height));
   const first = Math.max(0, selected - shown + 1);
-  const gap = Number(height > strips + ROOMY_FACTS);
   const rows = board.rows.slice(first, first + shown).flatMap((row, index) => {
-    const drawn = lines.drawRow(row, first + index === selected, height - gap);
+    const drawn = lines.drawRow(row, first + index === selected, height);
     return [...drawn, ...Array<Line>(height - drawn.length).fill([])];
   });
   return isCut ? [...rows, [warn(` ↑↓ ${board.rows.length - shown} more`)]] : rows;
@@ -117,7 +118,7 @@ function drawFooter(
   const hints = [
     { key: 'space', does: isPlaying ? 'pause' : 'play' },
     { key: '↑↓', does: 'run' },
-    { key: '⏎', does: 'open' },
+    { key: '⏎', does: 'more' },
     { key: 'x', does: 'what if' },
     ...(hasInjections ? [{ key: 't', does: 'undo' }] : []),
     { key: '←→', does: '1s' },
@@ -129,6 +130,41 @@ function drawFooter(
   return fitGroups(
     [...(notice === null ? [] : [[warn(` ${notice}`)]]), ...hints.map((hint) => keySpans(hint))],
     columns,
+  );
+}
+
+interface SheetProps {
+  readonly title: string;
+  readonly keys: readonly KeyHint[];
+  readonly lines: readonly Line[];
+  readonly columns: number;
+  readonly cursor?: number;
+  readonly size: Size;
+}
+
+/** A dialog above the footer. */
+function Sheet({ title, keys, lines, columns, cursor = -1, size }: SheetProps) {
+  return (
+    <Box position="absolute" width={size.columns} height={size.rows - 1} justifyContent="center" alignItems="flex-end">
+      <Dialog title={title} keys={keys} size={{ columns, rows: Math.min(size.rows - 1, lines.length + 2) }}>
+        <Lines lines={lines} columns={columns - 4} cursor={cursor} />
+      </Dialog>
+    </Box>
+  );
+}
+
+function Facts({ row, size }: { readonly row: BoardRow; readonly size: Size }) {
+  const all = [...row.own, ...row.cause, ...row.facts];
+  const texts = (all.length > 0 ? all : ['No request has failed.']).flatMap((fact) => wrap(fact, size.columns - 4));
+  const keys = [{ key: '⏎', does: 'open the run' }, CLOSE];
+  return (
+    <Sheet
+      title={row.label}
+      keys={keys}
+      lines={texts.map((text) => [plain(text)])}
+      columns={size.columns}
+      size={size}
+    />
   );
 }
 
@@ -164,15 +200,6 @@ function HostMenu({ menu: { hosts, cursor, marked }, board, size }: HostMenuProp
     CANCEL,
   ];
   const columns = Math.min(size.columns, Math.max(72, sumOf(widths, Number) + 4));
-  return (
-    <Box position="absolute" width={size.columns} height={size.rows - 1} justifyContent="center" alignItems="flex-end">
-      <Dialog
-        title={`What if, in all runs at ${formatTime(board.nowUs)}, …`}
-        keys={keys}
-        size={{ columns, rows: shown + 3 }}
-      >
-        <Lines lines={lines} columns={columns - 4} cursor={cursor - first + 1} />
-      </Dialog>
-    </Box>
-  );
+  const title = `What if, in all runs at ${formatTime(board.nowUs)}, …`;
+  return <Sheet title={title} keys={keys} lines={lines} columns={columns} cursor={cursor - first + 1} size={size} />;
 }

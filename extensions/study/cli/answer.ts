@@ -1,5 +1,6 @@
 /** The answer of a study: what its settings did to the main measure in one sentence, and then to a few others. */
 import { maxOf, minOf } from '../../../sim/base/collections.ts';
+import { LEDGER_METRICS } from '../../../sim/contract/ledger.ts';
 import { listSome } from '../../../sim/files/reading.ts';
 import { displayEstimate } from '../format.ts';
 import type { Results } from '../results.ts';
@@ -11,19 +12,49 @@ const MAX_LEVELS = 5;
 const MAX_OTHERS = 3;
 
 /** Empty for a study that has only the shares of a distribution. */
-export function stateAnswer({ all, subjects }: Summary, results: Results): string {
+export function stateAnswer(summary: Summary, results: Results): string {
+  const { all, subjects } = summary;
   if (all.length === 0) return '';
   const [main, ...others] = subjects;
   const { cells, distributions, named } = results.study;
   const isFlat = main === undefined || (listChanges(main).length > 0 && !hasVerdict(main, 'change'));
+  const shares = describeShares(summary, results);
   return [
     results.missing().length > 0 ? 'Answer so far:' : 'Answer:',
-    main === undefined ? describeNoChange(all) : `${describeMain(main)}.`,
+    `${shares ?? (main === undefined ? describeNoChange(all) : describeMain(main))}.`,
     isFlat && (distributions.length > 0 || cells[0].timesUs.length > 0) && 'The curves may still differ.',
-    listOthers(others, named.length > 0),
+    shares === null && listOthers(others, named.length > 0),
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+/** The ledger's shares add up, so they have one answer, unless the user has named a measure. */
+function describeShares({ all }: Summary, { study }: Results): string | null {
+  const [correct, wrong] = [LEDGER_METRICS.correct, LEDGER_METRICS.wrong].map((name) =>
+    all.find((each) => each.name === name),
+  );
+  const isKnown = (column?: Column): column is Column =>
+    column?.rows.every(({ estimate }) => estimate !== null) === true;
+  if (study.named.length > 0 || study.cells.length < 2 || !isKnown(correct) || !isKnown(wrong)) return null;
+  const [[least, most], [, worst]] = [correct, wrong].map((column) =>
+    findExtremeRows(column).map((row) => describeCell(column, row)),
+  );
+  const isClear = [correct, wrong].some((column) => hasVerdict(column, 'change'));
+  const ofWrong = wrong.rows.some(({ estimate }) => estimate?.max) ? `up to ${worst}` : 'none';
+  return `from ${least} to ${most} of the requests are correct, and ${ofWrong} are wrong${isClear ? '' : ', but no difference is clear'}`;
+}
+
+/** The rows with the lowest and the highest value. */
+function findExtremeRows({ rows, scale }: Column): readonly number[] {
+  const values = rows.map(({ estimate }) => (estimate ? displayEstimate(estimate, scale).value : Number.NaN));
+  const known = values.filter((value) => !Number.isNaN(value));
+  return [values.indexOf(minOf(known)), values.lastIndexOf(maxOf(known))];
+}
+
+/** `48 % (partition, gossip)`. */
+function describeCell({ rows, entries, scale }: Column, row: number): string {
+  return `${formatQuantity(entries[row].value, scale.unit)} (${rows[row].levels.map(({ label }) => label).join(', ')})`;
 }
 
 const hasVerdict = (column: Column, verdict: Change['verdict']) =>
@@ -31,8 +62,8 @@ const hasVerdict = (column: Column, verdict: Change['verdict']) =>
 
 function describeNoChange(columns: readonly Column[]): string {
   const names = columns.filter((each) => hasVerdict(each, 'unclear')).map(({ name }) => name);
-  if (names.length === 0) return 'all changes are negligible.';
-  return `these runs show no clear change, but cannot rule one out in ${listSome(names, MAX_OTHERS)}.`;
+  if (names.length === 0) return 'all changes are negligible';
+  return `these runs show no clear change, but cannot rule one out in ${listSome(names, MAX_OTHERS)}`;
 }
 
 /** The largest changes come first, so the end of the list hides only smaller ones. */
@@ -61,14 +92,18 @@ function describeMain(column: Column): string {
   if (rows.every(({ estimate }) => estimate === null)) return `${name} has no value`;
   if (rows.length === 1) return `${name} is ${describeRow(column, 0)}`;
   const varied = [...new Set(listChanges(column).map(({ factor }) => factor))].sort((a, b) => a - b);
+  const extremes = findExtremeRows(column);
   if (varied.length > 1) {
     const hasCaveat = column.entries.some(({ caveat, marks }) => caveat !== '' || marks.length > 0);
-    const changes = joinClauses(varied.map((factor) => describeFactor(column, factor)));
-    return `the change in ${column.name} is ${changes}${hasCaveat ? '; see the caveats in the table' : ''}`;
+    const caveat = hasCaveat ? '; see the caveats in the table' : '';
+    // Levels such as systems have no order, so a change from the first one says little.
+    const isUnordered = varied.some(
+      (factor) => factors[factor].levels.filter(({ number }) => number === null).length > 2,
+    );
+    if (isUnordered && hasVerdict(column, 'change'))
+      return `${name} ranges from ${extremes.map((row) => describeCell(column, row)).join(' to ')}${caveat}`;
+    return `the change in ${column.name} is ${joinClauses(varied.map((factor) => describeFactor(column, factor)))}${caveat}`;
   }
-  const values = rows.map(({ estimate }) => (estimate ? displayEstimate(estimate, scale).value : Number.NaN));
-  const known = values.filter((value) => !Number.isNaN(value));
-  const extremes = [values.indexOf(minOf(known)), values.lastIndexOf(maxOf(known))];
   if (varied.length === 0 || factors.some(({ levels }) => levels.length === 0)) {
     const [from, to] = extremes.map((row) => describeRow(column, row, rows[row].result.cell.name));
     return `${name} ranges from ${from} to ${to}; sampled cells are not tested against noise`;

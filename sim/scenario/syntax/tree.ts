@@ -71,12 +71,31 @@ export function toRawValue(tree: Tree): unknown {
   }
 }
 
-/** A tree from a raw value, with one source for all of it. */
+/** The same with a `Map` for each map, because an object moves keys such as `3` to the front. */
+export function toOrderedValue(tree: Tree): unknown {
+  if (tree.kind !== 'map') return tree.kind === 'list' ? tree.items.map(toOrderedValue) : tree.value;
+  return new Map([...tree.entries].map(([key, entry]) => [key, toOrderedValue(entry.tree)]));
+}
+
+/** The entries of the raw value at a path, in the order in which they are written. */
+export function listInOrder<T>(
+  value: Readonly<Record<string, T>>,
+  root: Tree | null,
+  path: Path,
+): readonly [string, T][] {
+  const tree = root === null ? undefined : treeAt(root, path);
+  const written = tree?.kind === 'map' ? [...tree.entries.keys()].filter((key) => Object.hasOwn(value, key)) : [];
+  return [...new Set([...written, ...Object.keys(value)])].map((key) => [key, value[key]]);
+}
+
+/** A tree from a raw or an ordered value, with one source for all of it. */
 export function treeFromRaw(value: unknown, source: ValueSource = NOWHERE): Tree {
   const below = (each: unknown) => treeFromRaw(each, source);
   if (Array.isArray(value)) return listTree(source, value.map(below));
   if (typeof value !== 'object' || value === null) return scalarTree(source, value as Scalar);
-  const entries = Object.entries(value).filter(([, entry]) => entry !== undefined);
+  const entries = (value instanceof Map ? [...value] : Object.entries(value)).filter(
+    ([, entry]) => entry !== undefined,
+  );
   return mapTree(source, new Map(entries.map(([key, entry]) => [key, { keySource: source, tree: below(entry) }])));
 }
 

@@ -16,7 +16,7 @@ import { escapeLine } from '../../base/escape.ts';
 import { describeValue, type Problems } from '../errors/problem.ts';
 import { parseDuration, parsePercentage, parseRate, parseSize } from '../language/quantities.ts';
 import { isRawMap, type RawMap } from '../syntax/raw.ts';
-import type { Path } from '../syntax/tree.ts';
+import { listInOrder, type Path } from '../syntax/tree.ts';
 import { expandRange, isRange, parseRange, valueAt } from './range.ts';
 
 /** One edit of the scenario, and where the file has its value. */
@@ -63,7 +63,7 @@ export function parseFactor(name: string, written: unknown, design: Design, prob
     problems.value(at, describeValue(written), EXPECTED);
     return null;
   }
-  const entries = Object.entries(written);
+  const entries = listInOrder(written, problems.root, at);
   const [[path, values]] = entries;
   if (entries.length === 1 && (Array.isArray(values) || isRange(values)))
     return parsePathFactor(name, { path, value: values, at: [...at, path] }, design, problems);

@@ -77,6 +77,10 @@ test('systems are compared only by the ledger', async () => {
   expect([code, err]).toEqual([2, expect.stringContaining('cannot be compared')]);
 });
 
+test('the report of one level names its faults, and does not quote their JSON', async () => {
+  expect((await run('--vary', 'fault=crash', '--no-tui')).out).toMatch(/with\s+other\s+faults\n/);
+});
+
 test('seeds can be varied', async () => {
   const { runs } = await readJson('--vary', 'seed=1..2');
   expect(runs.map(({ report }) => report.scenario.seed)).toEqual(['1', '2']);

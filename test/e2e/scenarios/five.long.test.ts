@@ -7,6 +7,7 @@ import { buildBoard } from '../../../player/side-by-side/board.ts';
 import { Runs } from '../../../player/side-by-side/runs.ts';
 import { indices } from '../../../sim/base/collections.ts';
 import type { RequestCounts } from '../../../sim/report/requests.ts';
+import { BoardLines, countCells } from '../../../tui/side-by-side/lines.ts';
 import { command } from '../../extensions/support/shell.ts';
 import { readReport, readRow } from '../../player/side-by-side/experiments.ts';
 import { ROOT, systems } from '../../support/cli/commands.ts';
@@ -27,6 +28,9 @@ const CONCLUSIONS = {
   crash: [OK, OK, OK, OK, OK],
   'crash-single': [OK, OK, OK, OK, 'no result'],
   churn: [OK, OK, OK, OK, OK],
+  slow: [OK, OK, OK, OK, 'no result'],
+  loss: [OK, OK, OK, OK, OK],
+  pause: [OK, OK, OK, OK, OK],
 };
 
 /** Also checks each row against a headless run of its own. */
@@ -35,7 +39,26 @@ async function play(fault: string, seed?: string): Promise<readonly string[]> {
   const { factors, sources } = await loadExperiment('demo/five', { vary: ['system', `fault=${fault}`], seed }, context);
   const runs = new Runs({ title: '', factors, runs: sources });
   runs.advance(runs.stepAt(Infinity));
-  const { rows, isFair } = buildBoard(runs, runs.ready, 35);
+  const board = buildBoard(
+    runs,
+    runs.ready,
+    countCells(
+      sources.map(({ label }) => label),
+      80,
+    ),
+  );
+  const { rows, isFair } = board;
+  // Between the title and the keys of a small terminal, each row has its strips and its whole cause.
+  const lines = new BoardLines(board, 80);
+  const drawn = [
+    ...lines.drawHead(),
+    ...rows.flatMap((row) => lines.drawRow(row, false, row.strips.length + 1)),
+    ...lines.drawLegend(),
+  ];
+  const texts = drawn.map((line) => line.map(([text]) => text).join(''));
+  expect(texts.length).toBeLessThanOrEqual(22);
+  expect(texts.filter(({ length }) => length > 80)).toEqual([]);
+  for (const { cause } of rows) expect(texts.join('\n')).toContain(cause[0] ?? '');
   expect(rows.map(readRow)).toEqual(sources.map(({ plan }) => readReport(plan, Infinity)));
   expect(isFair).toBe(true);
   return rows.map(({ measured }) => conclude(measured));
@@ -59,6 +82,15 @@ describe.each(Object.entries(CONCLUSIONS))('the fault %s', (fault, expected) => 
 });
 
 const folder = temporaryFolder();
+
+test('the copy of the starter `five` runs all systems on the same terms', async () => {
+  const setting = { env: { INIT_CWD: folder } };
+  expect((await command(['new', 'mine.yaml', '--starter', 'five'], setting)).out).toContain('mine.yaml --vary system');
+  const { runs, result, differsFromUs, terms } = JSON.parse(
+    (await command(['mine.yaml', '--vary', 'system', '--json'], setting)).out,
+  );
+  expect([runs.length, result, differsFromUs, terms.length]).toEqual([5, 'passed', {}, 2]);
+});
 
 test.runIf(isFull)('a study and the expectations count as the rows do', async () => {
   const out = join(folder, 'study');

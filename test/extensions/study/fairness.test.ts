@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compareConditions, mergeDefinitions } from '../../../extensions/study/fairness.ts';
 import { modify } from '../../../lib/index.ts';
-import { gossip } from '../../../lib/systems.ts';
+import { gossip, supernode } from '../../../lib/systems.ts';
 import { simulate } from '../../../lib/test.ts';
 
 test('a modification has the nodes and files of its built-in system', () => {
@@ -45,4 +45,13 @@ test.each([
 ])('the definitions %j of a %s in three systems have one text that holds for all', (descriptions, kind, text) => {
   const all = descriptions.map((description) => [{ name: 'cost', description, metric: { kind } }]);
   expect(mergeDefinitions(['A', 'B', 'C'], all, ['a', 'b', 'c'])[0].description).toBe(text);
+});
+
+test('one scenario on two systems differs in its victims if it draws them among other processes', () => {
+  const compare = (crash: string) => {
+    const scenario = { participants: { ana: {}, ben: {} }, faults: { at: '2s', crash } };
+    const plans = [gossip, supernode].map((system) => simulate(system, scenario).simulation.plan);
+    return compareConditions(['a', 'b'], plans, true).has('targets of faults');
+  };
+  expect(['any', 'ana'].map(compare)).toEqual([true, false]);
 });

@@ -5,8 +5,9 @@ import { markCell } from '../../../player/side-by-side/marks.ts';
 import { Runs } from '../../../player/side-by-side/runs.ts';
 import { sumOf } from '../../../sim/base/collections.ts';
 import { SECOND } from '../../../sim/base/time.ts';
+import { Simulation } from '../../../sim/index.ts';
 import { fc, test } from '../../support/property.ts';
-import { createExperiment, PARTITION, readReport, readRow } from './experiments.ts';
+import { createExperiment, listFacts, PARTITION, readReport, readRow } from './experiments.ts';
 
 function play(levels: Readonly<Record<string, readonly string[]>>, text?: string) {
   const runs = new Runs(createExperiment(levels, text));
@@ -41,20 +42,10 @@ describe('during and after a partition', () => {
     const { faults, period, rows } = at();
     expect(faults).toEqual(['From 0:12 to 0:22, a partition separated west (2 hosts) from east (2 hosts).']);
     expect(period).toBe('Requests from 0:12 to 0:22');
-    expect(rows[1].facts).toContain('Only west has its database, agent, gateway and node.');
-  });
-
-  test('the head has the range of the shares of failures, as the reports have them', () => {
-    const [low, high] = runs.experiment.runs
-      .map(({ plan }) => readReport(plan, Infinity).sides)
-      .map(
-        (sides) =>
-          sumOf(sides, (each) => each.correct) / sumOf(sides, (each) => each.correct + each.wrong + each.noResult),
-      )
-      .map((share) => Math.round(100 * (1 - share)))
-      .sort((a, b) => a - b);
-    expect(at().remarks[0]).toContain(`: 0% before, ${low}–${high}% during,`);
-    expect(at(20).remarks).toEqual([]);
+    expect(rows.map(({ cause }) => cause[0])).toEqual([
+      expect.stringMatching(/^Why .*across the partition/),
+      'Only west has its database, agent, gateway and node.',
+    ]);
   });
 
   test('an earlier moment shows nothing of the future', () => {
@@ -90,12 +81,9 @@ test('a row says what ran on a host that has crashed', () => {
   const crash = 'faults={ at: 12s, crashHost: west-2 }';
   const { faults, rows, isFair } = play({ chord: [crash], news: [...NEWS, crash] }).at();
   expect(faults).toEqual(['At 0:12, 1 of 4 hosts crashed: west-2.', '1 client went down too.']);
-  expect(rows.map(({ facts }) => facts[0])).toEqual([
-    'It has no servers: west-2 ran 1 of its 4 peers.',
-    'west-2 ran its only database and its only agent.',
-  ]);
-  expect(rows[0].facts).toContain('It is set to store each file on 3 peers.');
-  expect(rows[1].facts).toContain('Its only gateway and node survived, as west-1 did not crash.');
+  expect(listFacts(rows[0])).toContain('It has no servers: west-2 ran 1 of its 4 peers.');
+  expect(rows[1].cause[0]).toMatch(/^Why no result.*: it was without its only database and its only agent\.$/);
+  expect(rows[1].facts).toContain('Its only gateway and node survived, as west-1 was not hit.');
   expect(isFair).toBe(true);
 });
 
@@ -103,7 +91,7 @@ test('a server that another fault has hit has not survived, and a host that is d
   const faults =
     'faults=[{ at: 11s, crash: database }, { at: 12s, crashHost: west-1 }, { at: 13s, crashHost: west-1 }]';
   const board = play({ news: [...NEWS, faults] }).at();
-  expect(board.rows[0].facts).toContain('Its only agent survived, as west-2 did not crash.');
+  expect(listFacts(board.rows[0])).toContain('Its only agent survived, as west-2 was not hit.');
   expect(board.faults.join(' ')).not.toContain('0:13');
 });
 
@@ -111,23 +99,67 @@ test('a crash is told with the peers that ran then, whoever left before or joins
   const faults = 'faults=[{ at: 11s, crash: ana }, { at: 12s, crashHost: west-2 }]';
   const { at } = play({ chord: [faults, 'script={ at: 20s, join: 2 }'] });
   expect(at(13).faults).toContain('At 0:12, 1 of 4 hosts crashed: west-2.');
-  expect(at().rows[0].facts).toContain('west-2 ran 1 of its 3 peers.');
+  expect(listFacts(at().rows[0])).toContain('west-2 ran 1 of its 3 peers.');
 });
 
 test('a host that crashes again is told once', () => {
   const crash = (at: string) => `{ at: ${at}, crashHost: { nodes: west-2, restart: 2s } }`;
-  const { facts } = play({ chord: [`faults=[${crash('12s')}, ${crash('20s')}]`] }).at().rows[0];
+  const facts = listFacts(play({ chord: [`faults=[${crash('12s')}, ${crash('20s')}]`] }).at().rows[0]);
   expect(facts.filter((fact) => fact.startsWith('west-2 ran'))).toEqual(['west-2 ran 1 of its 4 peers.']);
 });
 
 test('a row says which failures were there before the fault, and for which files', () => {
   const gossip = ['system=gossip', 'config={ t1: 500ms, t2: 250ms }', 'workload.1.request.latest=12'];
-  const { facts } = play({ gossip: [...gossip, 'faults={ at: 25s, crashHost: west-2 }'] }).at().rows[0];
-  expect(facts[0]).toMatch(/^Already \d+% wrong before the fault, all for files under [12]s old\.$/);
+  const { cause } = play({ gossip: [...gossip, 'faults={ at: 25s, crashHost: west-2 }'] }).at().rows[0];
+  expect(cause[0]).toMatch(/^Why wrong.*: files under [12]s old had not spread, as before the fault\.$/);
+});
+
+test('a row names a false alarm as its cause, and has no failures without it', () => {
+  const slow = 'faults={ at: 12s, degrade: { latency: 200ms, for: 10s } }';
+  const { rows } = play({ short: [slow, 'overdue=20s', 'config.rpcTimeout=300ms'], long: [slow, 'overdue=20s'] }).at();
+  expect(rows[0].cause[0]).toMatch(/: live peers were declared dead\.$/);
+  expect(rows.map(({ measured }) => measured.wrong > 0)).toEqual([true, false]);
+});
+
+test('a row has the mean latency and the messages of its report', () => {
+  const { runs, at } = play({ chord: ['measure={ from: 10s, until: 20s }'] });
+  const simulation = new Simulation(runs.experiment.runs[0].plan);
+  const [from, until] = [10, 20].map((seconds) => simulation.runUntil(seconds * SECOND) && simulation.counters.sent);
+  simulation.run();
+  const correct = simulation.history.filter(
+    ({ startUs, judgement }) => startUs >= 10 * SECOND && startUs < 20 * SECOND && judgement?.verdict === 'correct',
+  );
+  expect(at().rows[0].latencyUs).toBeCloseTo(sumOf(correct, ({ startUs, endUs }) => endUs - startUs) / correct.length);
+  expect(at().rows[0].messages).toBeCloseTo((until - from) / 4 / 10);
+});
+
+test.each([
+  ['only one has sides', [PARTITION], ['system=supernode', PARTITION.replace('rest', '[ana, ben]')], '0:10 to 0:30'],
+  ['they measure other times', ['measure.until=20s'], ['measure.from=15s'], '0:15 to 0:20'],
+])('all rows count the same period if %s', (_, a, b, times) => {
+  const { period, rows } = play({ a, b }).at();
+  expect(period).toBe(`Requests from ${times}`);
+  const [one, other] = rows.map(({ strips }) => strips.map(({ counts }) => counts.total));
+  expect(one).toEqual(other);
+});
+
+test('the head has the terms of all rows, and of each that differs', () => {
+  const levels = { chord: [], news: NEWS, supernode: ['system=supernode'], hasty: ['config.rpcTimeout=1s'] };
+  expect(play(levels).at(0).terms).toEqual([
+    'Probes every 5s, timeout 2s, 1 strike.',
+    'hasty: probes every 5s, timeout 1s, 1 strike.',
+  ]);
+});
+
+test('a pause of a host is the same fault in all rows, and its client makes no requests', () => {
+  const pause = 'faults={ at: 12s, pause: { nodes: west-1, for: 9s } }';
+  const { faults, conditions, isFair } = play({ chord: [pause], news: [...NEWS, pause] }).at();
+  expect(faults).toEqual(['At 0:12: pause west-1 for 9s.', '1 paused client made no requests.']);
+  expect([isFair, conditions.join(' ')]).toEqual([true, expect.stringContaining('This is no ranking')]);
 });
 
 test('an empty row says that its run has no requests', () => {
-  expect(play({ a: [] }, 'system: chord\nduration: 2s').at().rows[0].facts).toEqual(['No requests so far.']);
+  expect(play({ a: [] }, 'system: chord\nduration: 2s').at().rows[0].cause).toEqual(['No requests so far.']);
 });
 
 test('the board says what the traits do in which runs differ', () => {
@@ -138,7 +170,7 @@ test('the board says what the traits do in which runs differ', () => {
 });
 
 test.each([
-  ['nothing for another setting', [], ['config.stabilize=2s'], /^Same hosts, faults and requests/],
+  ['nothing for another setting', [], ['config.stabilize=2s'], /^Same conditions/],
   [
     'a server on a host of its own',
     ['duration=8s', 'measure='],
@@ -167,10 +199,12 @@ test.each([
     'nothing for the same host by another name',
     ['faults={ at: 12s, crashHost: west-1 }'],
     ['faults={ at: 12s, crashHost: ana }'],
-    /^Same hosts, faults and requests/,
+    /^Same conditions/,
   ],
   ['a fault in one run', [], ['faults={ at: 15s, crash: ben }'], /^The faults differ from 0:15 on\./],
   ['other sides', [PARTITION], [PARTITION.replace(', east-2', '')], /^The faults differ from 0:12 on\./],
+  ['another network', [], ['network.latency=9ms'], /^The runs differ in their networks/],
+  ['another client', [], ['workload.0.publishFile.by=ana'], /^The requests differ from 0:04 on/],
   ['other files at the same times', [], ['workload.1.request.latest=1'], /^The requests differ from 0:0[67]/],
 ])('the check of fairness finds %s', (_, a, b, expected) => {
   expect(play({ a, b }).at().conditions.join(' ')).toMatch(expected);

@@ -60,3 +60,5 @@ export function readReport(plan: Plan, untilUs: number) {
 export function readRow({ measured, strips }: Board['rows'][number]) {
   return { measured, sides: strips.length === 1 ? [] : strips.map(({ counts }) => toShares(counts)) };
 }
+
+export const listFacts = ({ own, cause, facts }: Board['rows'][number]) => [...own, ...cause, ...facts];

@@ -81,7 +81,7 @@ test('an action that changes nothing says so, and does not count as a fault', ()
 test('a fault leaves a run alone that has ended before', () => {
   const { act } = open(createExperiment({ short: ['duration=15s'], long: [] }));
   const { board } = act(goTo(25), CRASH);
-  expect(board?.rows.map(({ facts }) => facts.filter((fact) => fact.includes('crashed: ')))).toEqual([
+  expect(board?.rows.map(({ own }) => own.filter((fact) => fact.includes('crashed: ')))).toEqual([
     [],
     ['At 0:25, 1 of 4 hosts crashed: west-1.'],
   ]);

@@ -71,7 +71,7 @@ test('Enter opens the selected run with the same counts, and Esc returns to all 
   const { controls, press } = open();
   press('down');
   const { wrong } = controls.read().board?.rows[1].measured ?? {};
-  const dashboard = press('enter');
+  const dashboard = press('enter', 'enter');
   expect(dashboard).toMatch(new RegExp(`gossip \\(hardened\\)[^]*\\b${wrong} wrong[^]*esc all runs`));
   expect(press('g', ...'25s', 'enter', 'escape')).toMatch(/paused .*0:25\.0.*▸gossip/s);
 });
@@ -79,7 +79,7 @@ test('Enter opens the selected run with the same counts, and Esc returns to all 
 test('x crashes a host in all runs, and t takes that back', () => {
   const { press } = open();
   expect(press('0', 'g', ...'0:08', 'enter', 'x')).toMatch(/in all runs at 0:08.*west-2 +ben/s);
-  expect(press('down', 'c', 'right').match(/west-2 ran 1 of its 4 peers/g)).toHaveLength(2);
+  expect(press('down', 'c', 'right')).toContain('At 0:08, 1 of 4 hosts crashed: west-2.');
   expect(press('t')).toContain('No fault so far.');
 });
 
@@ -92,7 +92,7 @@ test.runIf(isLong).each([
   ['a bookmark', BOOKMARK, 'Some bookmarks are not recorded'],
 ])('Esc and q ask before they drop %s of an opened run', (_, keys, warning) => {
   const { controls, press, quit } = open();
-  press('enter', ...keys);
+  press('enter', 'enter', ...keys);
   expect(press('q')).toMatch(new RegExp(`${warning}.* q again drops`));
   expect(press('escape')).toMatch(new RegExp(`${warning}.* esc again drops`));
   expect(quit).not.toHaveBeenCalled();
@@ -102,23 +102,25 @@ test.runIf(isLong).each([
 
 test.runIf(isLong)('a saved branch has the faults of all runs too, and Esc then does not ask', () => {
   const { controls, press, files } = open();
-  press('x', 'down', 'c', 'right', 'enter', ...BRANCH, 'w', 'enter', 'escape');
+  press('x', 'down', 'c', 'right', 'enter', 'enter', ...BRANCH, 'w', 'enter', 'escape');
   expect([...files.values()]).toEqual([expect.stringMatching(/crashHost: .*west-2.*crash: .*ana/s)]);
   expect(controls.opened).toBeNull();
 });
 
 test('an opened run is the run of its row, with the faults of the user, which Esc does not drop', () => {
   const { controls, press } = open();
-  press('x', 'down', 'c', 'G', 'enter');
+  press('x', 'down', 'c', 'G', 'enter', 'enter');
   const { fingerprint } = controls.session.runs.tracks[0].simulation;
   expect(controls.opened?.session.player.simulation.fingerprint).toBe(fingerprint);
   expect(press('escape')).toContain('t undo');
 });
 
-test('? shows the keys, and the facts for which the row has no room', () => {
+test('? shows the keys, and Enter the causes for which the row has no room', () => {
   const { controls, press } = open();
   expect(press('?')).toContain('Take back your faults.');
-  expect(press('pagedown')).toContain(controls.read().board?.rows[0].facts.at(-1));
+  const [second] = controls.read().board?.rows[0].facts ?? [];
+  expect(press('escape')).not.toContain(second);
+  expect(press('enter')).toContain(second);
   expect(press('escape')).toContain('▸chord');
 });
 
@@ -130,7 +132,7 @@ test('rows that do not fit scroll with the selection, and the screen says so', (
 
 test('a run that had ended before a fault opens without it', () => {
   const { controls, press } = open(undefined, false, createExperiment({ short: ['duration=15s'], long: [] }));
-  press('x', 'c', 'enter');
+  press('x', 'c', 'enter', 'enter');
   expect(controls.opened?.session.player.isOnBranch).toBe(false);
 });
 

@@ -1,14 +1,13 @@
 /** The rows of several runs. The view model is that of the dashboard. */
 import type { CSSProperties } from 'react';
-import type { Board, BoardRow, Strip } from '../../../../player/side-by-side/board.ts';
-import { formatPercent, formatTime } from '../../../../player/side-by-side/format.ts';
+import type { Board } from '../../../../player/side-by-side/board.ts';
+import { formatLatency, formatMessages, formatPercent, formatTime } from '../../../../player/side-by-side/format.ts';
 import { type Cell, markCell } from '../../../../player/side-by-side/marks.ts';
+import type { BoardRow, Strip } from '../../../../player/side-by-side/rows.ts';
 import { formatDuration } from '../../../../sim/base/time.ts';
 import { t, tRun } from '../language/t.ts';
 
 const CLASSES = ['correct', 'wrong', 'noResult'] as const;
-/** The facts of a row that fit a projector. The others are behind "More". */
-const SHOWN_FACTS = 3;
 /** One failure among many requests must still be visible. */
 const LEAST_PERCENT = { wrong: 20, noResult: 35 };
 
@@ -25,7 +24,7 @@ export function BoardView({ board, onOpen }: { readonly board: Board; readonly o
       style={{ '--phases': phases.map(({ cells }) => `minmax(0, ${cells}fr)`).join(' ') } as CSSProperties}
     >
       <h1>{joinSentences(board.faults)}</h1>
-      <p>{joinSentences(board.remarks)}</p>
+      <p className="conditions">{joinSentences(board.terms)}</p>
       <p className={board.isFair ? 'conditions' : 'conditions unfair'}>{joinSentences(board.conditions)}</p>
       <div className="line heads">
         <div className="phases">
@@ -37,6 +36,8 @@ export function BoardView({ board, onOpen }: { readonly board: Board; readonly o
         </div>
         <div className="shares">
           <span className="period">{tRun(board.period)}</span>
+          <span>{t('mean latency')}</span>
+          <span>{t('messages per peer/s')}</span>
           {CLASSES.map((name) => (
             <b key={name} className={name}>
               {names[name]}
@@ -87,17 +88,17 @@ export function BoardView({ board, onOpen }: { readonly board: Board; readonly o
 }
 
 function Row({ row, onOpen }: { readonly row: BoardRow; readonly onOpen: () => void }) {
-  const [shown, more] = [row.facts.slice(0, SHOWN_FACTS), row.facts.slice(SHOWN_FACTS)];
+  const [shown, more] = [[...row.own, ...row.cause], row.facts];
+  const price = [formatLatency(row.latencyUs), formatMessages(row.messages)];
   return (
     <article>
       <h2>
         <button type="button" title={t('Open this run')} onClick={onOpen}>
           {row.label}
         </button>
-        <small>{row.variant}</small>
       </h2>
-      {row.strips.map((strip) => (
-        <StripView key={strip.side} strip={strip} />
+      {row.strips.map((strip, index) => (
+        <StripView key={strip.side} strip={strip} price={index === 0 ? price : []} />
       ))}
       <div className="facts">
         {joinSentences(shown)}{' '}
@@ -111,7 +112,7 @@ function Row({ row, onOpen }: { readonly row: BoardRow; readonly onOpen: () => v
   );
 }
 
-function StripView({ strip: { side, cells, counts } }: { readonly strip: Strip }) {
+function StripView({ strip: { side, cells, counts }, price }: { readonly strip: Strip; readonly price: string[] }) {
   return (
     <div className="line">
       <span className="side-name">{tRun(side)}</span>
@@ -122,6 +123,8 @@ function StripView({ strip: { side, cells, counts } }: { readonly strip: Strip }
         ))}
       </div>
       <div className="shares">
+        <small>{price[0]}</small>
+        <small>{price[1]}</small>
         {CLASSES.map((name) => (
           <b key={name} className={counts[name] > 0 ? name : 'none'}>
             {formatPercent(counts[name], counts.total)}

@@ -1,37 +1,11 @@
 /** One of several runs in the ordinary page. It asks before the way back drops a branch or a bookmark. */
-import { useEffect, useEffectEvent, useRef, useState } from 'react';
+import { useState } from 'react';
 import { Dialog } from '../components/dialog.tsx';
+import { useHistoryEntry } from '../components/history-entry.ts';
 import { Page } from '../components/page.tsx';
 import { t } from '../language/t.ts';
 import type { RemoteSession } from '../remote.ts';
 import { BackToAllRuns } from './back.ts';
-
-/** An entry in the browser's history, so that its Back leads to all runs. Each way out removes the entry. */
-function useHistoryEntry(onBack: () => void, onLeft: () => void) {
-  const status = useRef<'absent' | 'present' | 'leaving'>('absent');
-  const keep = () => {
-    if (status.current === 'absent') history.pushState(null, '');
-    status.current = 'present';
-  };
-  const leave = () => {
-    if (status.current === 'absent') onLeft();
-    if (status.current !== 'present') return;
-    status.current = 'leaving';
-    history.back();
-  };
-  const onOpen = useEffectEvent(keep);
-  const onPop = useEffectEvent(() => {
-    const next = status.current === 'leaving' ? onLeft : onBack;
-    status.current = 'absent';
-    next();
-  });
-  useEffect(() => {
-    onOpen();
-    addEventListener('popstate', onPop);
-    return () => removeEventListener('popstate', onPop);
-  }, []);
-  return { keep, leave };
-}
 
 export function OpenedRun({ session, onClose }: { readonly session: RemoteSession; readonly onClose: () => void }) {
   const [isAsking, setAsking] = useState(false);

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { paletteFor } from '../../../../cli/shell/terminal.ts';
 import { stateAdvice, stateAnswer } from '../../../../extensions/study/cli/answer.ts';
 import { summarize } from '../../../../extensions/study/cli/summary.ts';
+import { resultLines } from '../../../../extensions/study/cli/text.ts';
 import { type NumbersOf, resultsOf } from '../study-results.ts';
 
 function conclude(study: string, numbersOf: NumbersOf) {
@@ -121,4 +123,28 @@ test.each([
   );
   expect(answer).toContain(`${verdict}).`);
   expect(advice.includes('longer duration')).toBe(verdict === 'unclear');
+});
+
+const LEDGER = `set: { workload: [publishFile: 1/s, request: 1/s] }
+vary: { nodes: [2, 3, 4, 5], config.routing: [iterative, recursive] }
+repeat: 3`;
+
+/** With more nodes, fewer results are correct. Only one cell has wrong ones. */
+function rateRequests(set: string) {
+  const [correct, wrong] = [1 - nodesIn(set) / 10, set.includes('nodes=3') && set.includes('recursive') ? 0.25 : 0];
+  return {
+    values: { 'requests correct': correct, 'requests wrong': wrong, 'requests without a result': 1 - correct - wrong },
+  };
+}
+
+test('the answer on the shares of the ledger names the cells with the fewest correct and the most wrong results', () => {
+  expect(conclude(LEDGER, rateRequests)[0]).toMatch(
+    /^Answer: from 50\S* % \(5, iterative\) to 80\S* % \(2, recursive\) of the requests are correct, and up to 25\S* % \(3, recursive\) are wrong\.$/,
+  );
+});
+
+test('a table that is too long for the screen still has the wrong results of each cell', () => {
+  const plain = paletteFor({ write: () => {}, isTerminal: false, columns: 80 }, false, {});
+  const lines = resultLines(resultsOf(LEDGER, rateRequests), plain, 80);
+  expect(lines.join('\n')).toMatch(/requests wrong \(%\)\n(.*\n){3} +3 +recursive +25/);
 });

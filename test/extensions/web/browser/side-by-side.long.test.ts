@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { formatLatency, formatMessages } from '../../../../player/side-by-side/format.ts';
 import { FILES } from '../../../player/side-by-side/experiments.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { closeTabs, newTab, sharedBrowser, soon } from '../../support/browser.ts';
@@ -21,6 +22,13 @@ test('an HTML file shows the rows of the table, opens a run, and injects a fault
   await board.waitFor();
   const totals = runs.flatMap(({ sides }) => sides.map(({ requests }) => String(requests.total)));
   expect(await board.locator('article .shares > span').allTextContents()).toEqual(totals);
+  const prices = runs.flatMap((run) => [
+    formatLatency(run.meanLatencyUs),
+    formatMessages(run.messagesPerPeerPerSecond),
+    '',
+    '',
+  ]);
+  expect(await board.locator('article .shares > small').allTextContents()).toEqual(prices);
   expect(await board.locator('article').first().locator('i.wrong').count()).toBeGreaterThan(0);
   expect(await board.locator('article').last().locator('i.wrong').count()).toBe(0);
 
