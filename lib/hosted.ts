@@ -7,8 +7,7 @@
 import { isAbsolute } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { loadModule } from '../extensions/hosted/javascript/index.ts';
-import { moduleRole } from '../extensions/hosted/module/role.ts';
-import type { Role } from '../sim/contract/system.ts';
+import { type HostedRole, moduleRole } from '../extensions/hosted/module/role.ts';
 
 export type { Host, HostStorage, HostTypes, RequestError, RequestOptions } from '../extensions/hosted/module/host.ts';
 export type { ModuleState } from '../extensions/hosted/module/machine.ts';
@@ -23,7 +22,7 @@ export type { SystemTypes, WithKind } from '../extensions/hosted/module/role.ts'
  *
  * @param module its URL or absolute path. Its default export is a function that gets a `Host`.
  */
-export function hosted(module: URL | string): Role {
+export function hosted(module: URL | string): HostedRole {
   if (typeof module === 'string' && isAbsolute(module)) return moduleRole(loadModule(module));
   if (String(module).startsWith('file:')) return moduleRole(loadModule(fileURLToPath(module)));
   const found = typeof module === 'string' ? `"${module}"` : `a ${typeof module}`;

@@ -45,7 +45,7 @@ const peer = defineMachine<LeaderTypes>({
 /** What the judge remembers: each election of the run. */
 type Elections = readonly { readonly term: number; readonly leader: Address }[];
 
-export const leaders = defineSystem<LeaderTypes, Elections>({
+export const leaders = defineSystem<LeaderTypes, Elections>()({
   name: 'leaders',
   roles: { peer },
   judge: {

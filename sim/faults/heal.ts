@@ -4,7 +4,7 @@ import { defineFault } from './fault.ts';
 
 export const heal = defineFault({
   schema: z
-    .union([z.literal('all'), z.null()], expecting('all'))
+    .union([z.literal('all'), z.literal(true), z.null()], expecting('all'))
     .transform(() => ({}))
     .meta({ id: 'heal', description: 'Ends every partition, isolation and degradation: `heal: all`.' }),
   label: () => 'heal',

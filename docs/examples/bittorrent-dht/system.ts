@@ -7,7 +7,7 @@ export interface PeerTypes extends HostTypes {
   View: { readonly isReady: boolean; readonly contacts: number };
 }
 
-export const bittorrentDht = defineSystem<SystemTypes<PeerTypes>>({
+export const bittorrentDht = defineSystem<SystemTypes<PeerTypes>>()({
   name: 'bittorrent-dht',
   roles: { peer: hosted(new URL('./peer.ts', import.meta.url)) },
   variants: {

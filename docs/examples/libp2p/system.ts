@@ -8,7 +8,7 @@ export interface PeerTypes extends HostTypes {
   View: { readonly connections: number; readonly subscribers: number; readonly received: number } | null;
 }
 
-export const libp2p = defineSystem<SystemTypes<PeerTypes>>({
+export const libp2p = defineSystem<SystemTypes<PeerTypes>>()({
   name: 'libp2p',
   roles: { peer: hosted(new URL('./peer.ts', import.meta.url)) },
   operations: {

@@ -3,7 +3,7 @@ import { hosted, type SystemTypes } from 'peerscope/hosted';
 import { defineSystem, liveProcesses, settings } from 'peerscope/protocol';
 import type { ServerTypes } from './server.ts';
 
-export const liferaft = defineSystem<SystemTypes<ServerTypes>>({
+export const liferaft = defineSystem<SystemTypes<ServerTypes>>()({
   name: 'liferaft',
   roles: { server: hosted(new URL('./server.ts', import.meta.url)) },
   selectors: { leader: ({ state }) => state.view.isLeader },

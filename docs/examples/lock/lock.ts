@@ -71,7 +71,7 @@ function next(state: State, ctx: Context<LockTypes>): State {
   return { ...state, owner, queue };
 }
 
-export const lock = defineSystem<LockTypes>({
+export const lock = defineSystem<LockTypes>()({
   name: 'lock',
   roles: { peer },
   operations: {

@@ -75,7 +75,7 @@ export const variance = {
   },
 };
 
-export const averaging = defineSystem<AveragingTypes>({
+export const averaging = defineSystem<AveragingTypes>()({
   name: 'averaging',
   settings: settings({
     cycle: zPeriod.prefault('1s').describe('Length of a cycle.'),

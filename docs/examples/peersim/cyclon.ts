@@ -85,7 +85,7 @@ export const cyclonSettings = settings({
   shuffleLength: z.int().min(1).default(8).describe('Entries that two peers swap.'),
 });
 
-export const cyclon = defineSystem<CyclonTypes>({
+export const cyclon = defineSystem<CyclonTypes>()({
   name: 'cyclon',
   settings: cyclonSettings,
   roles: { peer },

@@ -35,7 +35,7 @@ const peer = defineMachine<LayeredTypes>({
     'entries' in message ? { ...state, view: merge(state.view, message.entries, tag, ctx) } : state,
 });
 
-export const layered = defineSystem<LayeredTypes>({
+export const layered = defineSystem<LayeredTypes>()({
   name: 'layered',
   settings: cyclonSettings,
   roles: { peer },

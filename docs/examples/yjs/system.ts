@@ -3,7 +3,7 @@ import { hosted, type SystemTypes } from 'peerscope/hosted';
 import { defineSystem, liveProcesses, settings } from 'peerscope/protocol';
 import type { PeerTypes } from './provider.ts';
 
-export const yjs = defineSystem<SystemTypes<PeerTypes>>({
+export const yjs = defineSystem<SystemTypes<PeerTypes>>()({
   name: 'yjs',
   roles: { peer: hosted(new URL('./provider.ts', import.meta.url)) },
   variants: {

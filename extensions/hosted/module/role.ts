@@ -8,7 +8,7 @@ import type { Program } from '../program.ts';
 import type { HostTypes } from './host.ts';
 import { type ModuleState, moduleMachine } from './machine.ts';
 
-/** The types of a system whose role is a module: `defineSystem<SystemTypes<StoreTypes>>`. */
+/** The types of a system whose role is a module: `defineSystem<SystemTypes<StoreTypes>>()({ … })`. */
 export interface SystemTypes<T extends HostTypes = HostTypes> extends ProtocolTypes {
   Config: T['Config'];
   Boot: T['Boot'];
@@ -45,7 +45,12 @@ const TIMER_TEXTS: Readonly<Record<string, string>> = {
 
 const fieldsOf = (view: unknown) => (typeof view === 'object' && !Array.isArray(view) ? view : { view });
 
-export function moduleRole(program: Program): Role {
+/** Its type names its property, so that the names of the system's properties are known. */
+export interface HostedRole extends Role {
+  readonly properties: { readonly 'no uncaught error': Property<ProtocolTypes> };
+}
+
+export function moduleRole(program: Program): HostedRole {
   return {
     description: `Runs ${program.name}.`,
     machine: moduleMachine(program),
