@@ -10,6 +10,9 @@ export interface WrittenMessage {
   status: MessageStatus;
 }
 
+/** The fewest delivered messages that are worth a new list. */
+const MIN_BATCH = 8;
+
 /**
  * The undelivered messages of one direction of a stream, oldest first. A search goes on where the
  * last one ended, so a message costs the same however many wait before it.
@@ -57,7 +60,7 @@ export class Backlog {
     const { first } = this;
     if (first?.status !== 'arrived') return null;
     this.delivered++;
-    if (2 * this.delivered >= this.written.length) this.reset(this.list());
+    if (this.delivered >= MIN_BATCH && 2 * this.delivered >= this.written.length) this.reset(this.list());
     return first;
   }
 

@@ -73,7 +73,7 @@ export class TcpStreams<P extends ProtocolTypes> extends EnginePart<P> {
     const mayDeliver = connection.rulesIn(engine).onArrival?.(connection, receiver, bornUs) ?? true;
     if (receiver.isGone && message !== null) this.reset(connection, receiver);
     if (mayDeliver) this.deliver(connection, sender);
-    this.update(connection);
+    if (sender.status !== 'open' || receiver.status !== 'open') this.update(connection);
   }
 
   /** A handshake needs both directions. And without acknowledgements, a sender's window closes at its first timeout. */
