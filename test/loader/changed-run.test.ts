@@ -5,18 +5,20 @@ import { systems } from '../../protocols/registry.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { bookmarksOf } from '../../sim/recording/recording.ts';
 import type { Report } from '../../sim/report/report.ts';
+import { listOverrides } from '../../sim/scenario/changes.ts';
 import { sim, temporaryFolder } from '../support/cli/fake-shell.ts';
 import { isFull } from '../support/long.ts';
 
 const folder = temporaryFolder();
 const run = (...args: string[]) => sim(args, { env: { INIT_CWD: folder }, systems });
 
-/** The arguments of the command in a lecture's last bookmark. */
+/** The command that gives the run of a lecture's last part. */
 function readLastCommand(lecture: string): readonly string[] {
   const file = `scenarios/lectures/${lecture}.recording`;
-  const { note } = bookmarksOf(readRecording(readFileSync(file), file)).at(-1);
-  const [, line] = /^`\.\/peerscope (.*)`$/.exec(note);
-  return line.match(/"[^"]*"|\S+/g).map((word) => word.replaceAll('"', ''));
+  const [{ changes }] = readRecording(readFileSync(file), file).lecture.later;
+  // With other seeds, only this pause makes sure that west has the area.
+  const more = lecture === 'news-crash' ? ['faults={at: 0s, pause: {nodes: east, for: 2s}}'] : [];
+  return ['replay', `lectures/${lecture}`, ...[...listOverrides(changes), ...more].flatMap((each) => ['--set', each])];
 }
 
 const ENDINGS = [
@@ -30,7 +32,7 @@ const ENDINGS = [
 ] as const;
 
 test.each(ENDINGS)(
-  'the last command of the lecture %s has its effect only with its first setting',
+  'the last part of the lecture %s has its effect only with its first setting',
   async (lecture, effect) => {
     const command = readLastCommand(lecture);
     const { out } = await run(...command, '--quiet');
@@ -69,7 +71,7 @@ test.each(ENDINGS)('a setting without effect gives the recorded verdicts and lat
     JSON.parse((await run('replay', `lectures/${lecture}`, '--json', ...more)).out);
   const [recorded, changed] = [await report(), await report('--set', 'strict=false')];
   const outcomes = ({ operations }: Report) => operations.map(({ verdicts, latency }) => ({ verdicts, latency }));
-  expect(outcomes(changed)).toEqual(outcomes(recorded.parts.at(-1)));
+  expect(outcomes(changed)).toEqual(outcomes(recorded.parts.at(-2)));
 });
 
 test.each(['--rewrite', '--record a.recording --force'])('%s does not replace the recording', async (options) => {
