@@ -43,7 +43,7 @@ const BURDENS: readonly Burden[] = [
 /** From the start of a timed fault. Infinity for a repair that is not done. */
 function findLongestRepairUs({ incidents }: Outcome): number | null {
   const rows = incidents.filter(({ repeats }) => !repeats);
-  if (rows.some(({ repair }) => repair === 'unknown')) return null;
+  if (rows.some(({ repair }) => repair === 'unknown' || repair === 'unconfirmed')) return null;
   const times = rows.map(({ repair, repairedUs, beganUs }) =>
     repair === 'open' ? Infinity : (repairedUs ?? beganUs) - beganUs,
   );

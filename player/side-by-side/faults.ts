@@ -67,9 +67,8 @@ function describeFault(firing: Firing, endUs: number, split: Split | undefined, 
   const { simulation } = track;
   const [from, until] = [formatTime(firing.began.us), endUs < Infinity ? formatTime(endUs) : null];
   if (begins(firing, split) && split.sides.length === 2 && !split.oneWay) {
-    const hosts = listHostsBySide(split, simulation);
-    const [a, b] = nameSides(hosts).map(
-      (name, side) => `${name} (${hosts[side].length === 1 ? hosts[side][0] : `${hosts[side].length} hosts`})`,
+    const [a, b] = listHostsBySide(split, simulation).map(
+      ([first, ...others], side) => `side ${nameSide(side)} (${first}${others.length > 0 ? ` +${others.length}` : ''})`,
     );
     return [
       until === null
@@ -84,15 +83,7 @@ function describeFault(firing: Firing, endUs: number, split: Split | undefined, 
 }
 
 /** Sorted, for each side. */
-export function listHostsBySide(split: Split, simulation: Simulation): readonly (readonly string[])[] {
+function listHostsBySide(split: Split, simulation: Simulation): readonly (readonly string[])[] {
   const bySide = Map.groupBy(allProcesses(simulation.world), ({ address }) => findSide(split, address));
   return split.sides.map((_, side) => [...new Set(bySide.get(side)?.map(({ host }) => host))].sort());
-}
-
-/** The hosts west-1 and west-2 are "west". Otherwise the sides have the letters that the pictures give them. */
-export function nameSides(hostsBySide: readonly (readonly string[])[]): readonly string[] {
-  const names = hostsBySide.map((hosts) => [...new Set(hosts.map((host) => /^(\p{L}{3,5})-\d+$/u.exec(host)?.[1]))]);
-  const isNamed =
-    names.every((own) => own.length === 1 && own[0] !== undefined) && new Set(names.flat()).size === names.length;
-  return names.map(([name], side) => (isNamed ? String(name) : `side ${nameSide(side)}`));
 }

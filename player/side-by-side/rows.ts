@@ -4,6 +4,7 @@ import { hasJudge } from '../../sim/contract/no-judge.ts';
 import type { Plan } from '../../sim/index.ts';
 import { findSide, outlastsSplit, type Split } from '../../sim/observers/recovery/splits.ts';
 import type { RequestCounts } from '../../sim/report/requests.ts';
+import { nameSide } from '../../sim/report/sides.ts';
 import { isInWindow, measuredTime } from '../../sim/scenario/measured.ts';
 import type { TimeWindow } from '../../sim/scenario/plan.ts';
 import { describeCauses } from './causes.ts';
@@ -16,7 +17,6 @@ import {
   measureLatencyUs,
   measureMessages,
 } from './facts.ts';
-import { listHostsBySide, nameSides } from './faults.ts';
 import { formatTime } from './format.ts';
 import type { Cell } from './marks.ts';
 import { fillCells, type Phase } from './strip.ts';
@@ -72,7 +72,7 @@ export function buildRow(moment: Moment, context: RowContext): BoardRow {
   const { track, plan, nowUs, requests, faults } = moment;
   const inWindow = (window: TimeWindow) => requests.filter(({ startUs }) => isInWindow(startUs, window));
   const counted = inWindow(period).filter((request) => sides === null || !outlasts(request, sides.split, nowUs));
-  const names = sides === null ? [''] : nameSides(listHostsBySide(sides.split, track.simulation));
+  const names = sides === null ? [''] : sides.split.sides.map((_, side) => `side ${nameSide(side)}`);
   const strips = names.map((side, index) => {
     const ofSide =
       sides === null ? requests : requests.filter(({ client }) => findSide(sides.split, client ?? -1) === index);

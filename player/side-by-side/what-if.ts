@@ -1,8 +1,9 @@
 /** A fault in all runs at once. It names hosts, because only they are the same in all systems. */
 import { type Action, allProcesses } from '../../sim/index.ts';
+import { degrade, LOSSY_LINK, SLOW_LINK } from '../view-model/what-if-menu.ts';
 import type { Track } from './track.ts';
 
-export type HostFault = 'crash' | 'restart' | 'partition' | 'heal';
+export type HostFault = 'crash' | 'restart' | 'pause' | 'resume' | 'partition' | 'slow link' | 'packet loss' | 'heal';
 
 export interface HostRow {
   readonly host: string;
@@ -33,6 +34,14 @@ export function toHostAction(fault: HostFault, hosts: readonly string[]): Action
       return { kind: 'crashHost', who, restartAfterUs: null };
     case 'restart':
       return { kind: 'restartHost', who };
+    case 'pause':
+      return { kind: 'pause', who, forUs: null };
+    case 'resume':
+      return { kind: 'resume', who };
+    case 'slow link':
+      return degrade(who, SLOW_LINK);
+    case 'packet loss':
+      return degrade(who, LOSSY_LINK);
     case 'partition':
       return { kind: 'partition', sides: [[{ kind: 'rest' }], who], oneWay: false, answers: false, forUs: null };
     case 'heal':

@@ -41,7 +41,16 @@ export type Overlay =
   | { readonly kind: 'facts' }
   | { readonly kind: 'help'; readonly scroll: number };
 
-export const FAULT_KEYS: Readonly<Record<string, HostFault>> = { c: 'crash', r: 'restart', p: 'partition', h: 'heal' };
+export const FAULT_KEYS: Readonly<Record<string, HostFault>> = {
+  c: 'crash',
+  r: 'restart',
+  z: 'pause',
+  Z: 'resume',
+  p: 'partition',
+  d: 'slow link',
+  l: 'packet loss',
+  h: 'heal',
+};
 
 /** An event belongs to one run, so a step is a time. */
 const ACTIONS: Partial<Record<ActionName, SideBySideAction>> = {

@@ -10,7 +10,7 @@ const KEYS = [
   ['space', 'Play or pause all runs.'],
   ['↑ ↓', 'Select a run.'],
   ['⏎', 'List all causes of the selected run. Again, open it in the dashboard.'],
-  ['x', 'What if? Crash, restart or partition hosts, in all runs.'],
+  ['x', 'What if? Crash, pause or partition hosts, or harm their links, in all runs.'],
   ['t', 'Take back your faults.'],
   ['← → < >', 'One second, or ten, back or forward.'],
   ['g 0 G', 'Go to a time, to the start, or to the end.'],

@@ -13,7 +13,7 @@ import { clipAmong, pad, widthOf, wrapWithin } from '../screen/width.ts';
 
 /** A label, with the cursor before it. Longer ones are cut. */
 const LABEL_COLUMNS = { least: 10, most: 22 };
-const SIDE_COLUMNS = 5;
+const SIDE_COLUMNS = 7;
 /** Red and blue: the colour of warnings is too near to red. */
 const STYLES = { correct: GOOD, wrong: bold(BAD), noResult: bold(ACCENT) };
 const WIDTHS = { correct: 8, wrong: 6, noResult: 10, total: 6 };
@@ -121,7 +121,7 @@ export class BoardLines {
       ),
     );
     return [
-      plain(pad(side.replace('side ', ''), SIDE_COLUMNS)),
+      plain(pad(side, SIDE_COLUMNS)),
       ...cells.flatMap((phase, index) => [
         ...(index > 0 ? [plain('│')] : []),
         ...phase.map((cell) => drawMark(markCell(cell))),

@@ -11,7 +11,7 @@ import { Dialog } from '../components/dialog.tsx';
 import { CANCEL, CLOSE, type KeyHint, keySpans } from '../components/key-hints.ts';
 import { Drawing, Lines } from '../components/text.tsx';
 import type { DashboardProps } from '../dashboard.tsx';
-import { accent, fitGroups, type Line, muted, plain, spansWidth, strong, warn } from '../screen/spans.ts';
+import { accent, fitGroups, flowGroups, type Line, muted, plain, spansWidth, strong, warn } from '../screen/spans.ts';
 import { type Size, Surface } from '../screen/surface.ts';
 import { pad, widthOf, wrap } from '../screen/width.ts';
 import { FAULT_KEYS, type Overlay, type SideBySideControls } from './controls.ts';
@@ -168,6 +168,8 @@ function Facts({ row, size }: { readonly row: BoardRow; readonly size: Size }) {
   );
 }
 
+const MENU_COLUMNS = 72;
+
 interface HostMenuProps {
   readonly menu: Overlay & { readonly kind: 'what-if' };
   readonly board: Board;
@@ -176,7 +178,9 @@ interface HostMenuProps {
 
 /** It shows what each run has on a host, and so what a fault there means for it. */
 function HostMenu({ menu: { hosts, cursor, marked }, board, size }: HostMenuProps) {
-  const shown = Math.max(1, Math.min(hosts.length, size.rows - 9));
+  const choices = Object.entries(FAULT_KEYS).map(([key, fault]) => [accent(key), plain(` ${fault}`)]);
+  const faults = flowGroups(choices, Math.min(size.columns, MENU_COLUMNS) - 4);
+  const shown = Math.max(1, Math.min(hosts.length, size.rows - 7 - faults.length));
   const first = Math.max(0, cursor - shown + 1);
   const differing = [...board.rows.keys()].filter((run) => hosts.some(({ own }) => own[run].length > 0));
   const cells = [
@@ -194,12 +198,17 @@ function HostMenu({ menu: { hosts, cursor, marked }, board, size }: HostMenuProp
     if (index === 0) return [muted(hosts.length === 0 ? 'The runs have no host in common.' : `  ${text}`)];
     return [marked.includes(row[0]) ? accent(`◆ ${text}`) : plain(`  ${text}`)];
   });
-  const keys = [
-    { key: 'v', does: 'mark' },
-    ...Object.entries(FAULT_KEYS).map(([key, does]) => ({ key, does })),
-    CANCEL,
-  ];
-  const columns = Math.min(size.columns, Math.max(72, sumOf(widths, Number) + 4));
+  const keys = [{ key: 'v', does: 'mark' }, CANCEL];
+  const columns = Math.min(size.columns, Math.max(MENU_COLUMNS, sumOf(widths, Number) + 4));
   const title = `What if, in all runs at ${formatTime(board.nowUs)}, …`;
-  return <Sheet title={title} keys={keys} lines={lines} columns={columns} cursor={cursor - first + 1} size={size} />;
+  return (
+    <Sheet
+      title={title}
+      keys={keys}
+      lines={[...lines, ...faults]}
+      columns={columns}
+      cursor={cursor - first + 1}
+      size={size}
+    />
+  );
 }

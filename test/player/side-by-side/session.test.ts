@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SideBySide, type SideBySideAction } from '../../../player/side-by-side/session.ts';
+import { SideBySide, type SideBySideAction, type SideBySideState } from '../../../player/side-by-side/session.ts';
 import { SECOND } from '../../../sim/base/time.ts';
 import { Simulation } from '../../../sim/index.ts';
 import { TestClock } from '../../support/ui/clock.ts';
@@ -71,6 +71,20 @@ test('undo takes back the faults of the user', () => {
   expect(listFingerprints()).not.toEqual(untouched);
   act({ kind: 'undo' });
   expect(listFingerprints()).toEqual(untouched);
+});
+
+test.each([
+  ['pause', 'resume', 'pause: { nodes: west-1, for: 5s }'],
+  ['slow link', 'heal', 'degrade: { nodes: west-1, latency: 500ms, for: 5s }'],
+  ['packet loss', 'heal', 'degrade: { nodes: west-1, loss: 30%, for: 5s }'],
+] as const)('%s and then %s serve the clients as the fault `%s` of a file does', (fault, end, entry) => {
+  const faults = `faults={ at: 15s, ${entry} }`;
+  const written = open(createExperiment({ chord: [faults], gossip: ['system=gossip', faults] }));
+  const injected = open();
+  const measure = ({ board }: SideBySideState) => board?.rows.map(({ measured }) => measured);
+  const state = injected.act(goTo(15), { ...CRASH, fault }, goTo(20), { ...CRASH, fault: end }, goTo(Infinity));
+  expect(measure(state)).toEqual(measure(written.act(goTo(Infinity))));
+  expect(state.board?.faults.join(' ')).toMatch(/^At 0:15: (pause|degrade) .*west-1.*That ended at 0:20/);
 });
 
 test('an action that changes nothing says so, and does not count as a fault', () => {

@@ -57,7 +57,7 @@ test.each([
   const { controls, press } = open({ columns, rows });
   const frame = press();
   const strips = controls.read().board?.rows.flatMap((row) => row.strips) ?? [];
-  const shown = [...frame.matchAll(/(west|east) .*% +(\d+)$/gm)].map(([, side, total]) => [side, Number(total)]);
+  const shown = [...frame.matchAll(/(side [AB]) .*% +(\d+)$/gm)].map(([, side, total]) => [side, Number(total)]);
   expect(shown).toEqual(strips.map(({ side, counts }) => [side, counts.total]));
   expect(shown).toHaveLength(4);
   expect(frame).toContain('Requests from 0:12 to 0:20');
@@ -81,6 +81,21 @@ test('x crashes a host in all runs, and t takes that back', () => {
   expect(press('0', 'g', ...'0:08', 'enter', 'x')).toMatch(/in all runs at 0:08.*west-2 +ben/s);
   expect(press('down', 'c', 'right')).toContain('At 0:08, 1 of 4 hosts crashed: west-2.');
   expect(press('t')).toContain('No fault so far.');
+});
+
+test.each([
+  [80, 24],
+  [60, 14],
+])('at %i×%i, x offers a pause, a slow link and packet loss', (columns, rows) => {
+  const { press } = open({ columns, rows });
+  expect(press('0', 'x')).toMatch(/west-1.*z pause.*d slow link.*l packet loss.*h heal.*esc cancel/s);
+  expect(press('z', 'right')).toContain('pause west-1');
+});
+
+test('a side has the same name in its row and in its opened run', () => {
+  const { press } = open();
+  expect(press('g', ...'0:15', 'enter')).toMatch(/side A \(west-1 \+1\) from side B \(east-1 \+1\)/);
+  expect(press('enter', 'enter')).toMatch(/side A.*side B/is);
 });
 
 const BRANCH = ['s', ...'ana', 'enter', 'x', 'c', 'escape'];

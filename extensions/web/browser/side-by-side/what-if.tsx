@@ -4,8 +4,6 @@ import type { HostFault, HostRow } from '../../../../player/side-by-side/what-if
 import { Dialog } from '../components/dialog.tsx';
 import { t } from '../language/t.ts';
 
-const HOST_FAULTS: readonly HostFault[] = ['crash', 'restart', 'partition', 'heal'];
-
 interface WhatIfProps {
   readonly hosts: readonly HostRow[];
   readonly labels: readonly string[];
@@ -17,10 +15,14 @@ export function WhatIf({ hosts, labels, onChoose, onClose }: WhatIfProps) {
   const [marked, setMarked] = useState<readonly string[]>([]);
   const toggle = (host: string) =>
     setMarked(marked.includes(host) ? marked.filter((each) => each !== host) : [...marked, host]);
-  const names = {
+  const names: Readonly<Record<HostFault, string>> = {
     crash: t('Crash'),
     restart: t('Restart'),
+    pause: t('Pause'),
+    resume: t('Resume'),
     partition: t('Separate from the others'),
+    'slow link': t('Slow the link by 500ms'),
+    'packet loss': t('Lose 30% of the packets'),
     heal: t('Heal the network'),
   };
   const describeOwn = (own: HostRow['own']) =>
@@ -40,7 +42,7 @@ export function WhatIf({ hosts, labels, onChoose, onClose }: WhatIfProps) {
         ))}
       </ul>
       <div className="host-faults">
-        {HOST_FAULTS.map((fault) => (
+        {(Object.keys(names) as readonly HostFault[]).map((fault) => (
           <button
             key={fault}
             type="button"
