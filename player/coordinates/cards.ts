@@ -8,6 +8,7 @@ import type { ShownScene } from '../scene/shown-scene.ts';
 import { clipText, plainText, wrapText } from '../wording/rich-text.ts';
 import { along, heading, type Point, straight, subcurve } from './geometry.ts';
 import type { PictureWords } from './index-tables.ts';
+import { GAP } from './regions.ts';
 import type { SceneLayout, Viewport } from './scene-layout.ts';
 
 /** The minimum width of a card grows with their number: each then has more rows, and fewer can wrap. */
@@ -16,9 +17,11 @@ const [BASE_WIDTH, MAX_WIDTH] = [12, 32];
 const [ARCS, HEAD, FOOT, ROW] = [11, 5, 3.6, 2.5];
 
 /** The content does not count, so that a run does not change between cards and the matrix. */
-export function fitsCards({ form, boxes, marks }: ShownScene, { width, height }: Viewport): boolean {
+export function fitsCards({ form, boxes, marks, split }: ShownScene, { width, height }: Viewport): boolean {
+  const walls = GAP * Math.max(0, (split?.regions.length ?? 0) - 1);
   const fits =
-    width / marks.length >= BASE_WIDTH + marks.length && height >= ARCS + HEAD + FOOT + 2 * ROW * marks.length;
+    (width - walls) / marks.length >= BASE_WIDTH + marks.length &&
+    height >= ARCS + HEAD + FOOT + 2 * ROW * marks.length;
   return form === 'matrix' && boxes !== undefined && fits;
 }
 
@@ -26,7 +29,9 @@ export function cards(scene: ShownScene, layout: SceneLayout, words: PictureWord
   const { marks, boxes = [] } = scene;
   const { width, height } = layout.viewport;
   const each = Math.min(MAX_WIDTH, width / marks.length);
-  const count = Math.min(4 * marks.length, Math.floor((height - ARCS - HEAD - FOOT) / ROW));
+  // On one side of a partition, a card still has rows about all peers.
+  const peers = Math.max(marks.length, scene.axis?.length ?? 0);
+  const count = Math.min(4 * peers, Math.floor((height - ARCS - HEAD - FOOT) / ROW));
   const size = { width: each - 1, height: HEAD + count * ROW + FOOT };
   const top = (height + ARCS - size.height) / 2;
   for (const [index, node] of marks.entries()) {
@@ -54,17 +59,21 @@ function writeRows(lines: readonly RichText[], { x, y: top }: Point, width: numb
   }
 }
 
-/** At most `count` lines. The unmarked rows are clipped first, then all rows, and then only the marked ones stay. */
+/** At most `count` lines. Rows wrap while there is room, first the marked ones, and the others are clipped. */
 function fitRows(given: NonNullable<ShownBox['rows']>, letters: number, count: number, ui: PictureWords) {
   const rows = given.map((row) => ({ ...row, words: translateParts([...row.words, ...(row.aside ?? [])], ui) }));
-  const marked = rows.filter(({ isMarked }) => isMarked).slice(0, count - 1);
   const clip = ({ words }: { words: RichText }) => clipText(words, letters);
-  const choices = [
-    rows.flatMap(({ words }) => wrapText(words, letters)),
-    rows.flatMap((row) => (row.isMarked ? wrapText(row.words, letters) : [clip(row)])),
-    rows.map(clip),
-  ];
-  return choices.find(({ length }) => length <= count) ?? [...marked.map(clip), [ui.more(rows.length - marked.length)]];
+  const marked = rows.filter(({ isMarked }) => isMarked).slice(0, count - 1);
+  if (rows.length > count) return [...marked.map(clip), [ui.more(rows.length - marked.length)]];
+  const wrapped = new Map<object, readonly RichText[]>();
+  let free = count - rows.length;
+  for (const row of new Set([...marked, ...rows])) {
+    const lines = wrapText(row.words, letters);
+    if (lines.length - 1 > free) continue;
+    wrapped.set(row, lines);
+    free -= lines.length - 1;
+  }
+  return rows.flatMap((row) => wrapped.get(row) ?? [clip(row)]);
 }
 
 function translateParts(words: RichText, { translate }: PictureWords): RichText {

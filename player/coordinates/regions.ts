@@ -30,7 +30,7 @@ const [MIN_BOX_WIDTH, MIN_WIDTH_FOR_COLUMNS] = [14, 18];
 /** A narrower region has two rows for its title, if it has that height. */
 const [MIN_WIDTH_FOR_ONE_ROW, MIN_HEIGHT_FOR_TWO_ROWS] = [34, 20];
 /** The wall, and a free column on each side of it. */
-const GAP = 3;
+export const GAP = 3;
 /** The arrows in a one-way wall are this far apart. */
 const ARROW_PITCH = 8;
 
@@ -57,7 +57,10 @@ export function placeRegions(scene: ShownScene, area: Box, hasBoxes = false): re
       return { ...area, region, top, bottom, wall: region.hasWall ? [from, to] : null };
     });
   }
-  const widths = shareWidth(room, weights, hasBoxes);
+  // Cards have the same width on all sides.
+  const isCards = scene.form === 'matrix' && !hasBoxes;
+  const peers = sumOf(regions, ({ size }) => size);
+  const widths = isCards ? regions.map(({ size }) => (room * size) / peers) : shareWidth(room, weights, hasBoxes);
   return regions.map((region, index) => {
     const left = area.left + index * GAP + sumBefore(widths, index);
     const [from, to] = [area.top, area.bottom].map((y) => ({ x: left - GAP / 2, y }));

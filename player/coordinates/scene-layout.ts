@@ -16,6 +16,7 @@ import type { ShownBox } from '../scene/scene-parts.ts';
 import type { ShownNode } from '../scene/shown-scene.ts';
 import { ORDINARY } from '../scene/weight.ts';
 import { clipText, plainText } from '../wording/rich-text.ts';
+import { distanceToBox, overlaps, widen } from './collisions.ts';
 import {
   type Arc,
   type Box,
@@ -137,6 +138,9 @@ export interface PlacedCard extends Point, Required<Pick<ShownBox, 'process' | '
 const MIN_SPACE_FOR_CELL = 0.9;
 /** The radius of a node that has its group written inside, and the room for a timer around it. */
 const [GROUP_RADIUS, TIMER_WIDTH] = [1.8, 0.8];
+
+/** A line of text has this much free room above its letters, and below them. */
+const LEADING = 0.08;
 
 export class SceneLayout {
   /** At first the area of the nodes. It grows when the grid is added. */
@@ -328,7 +332,17 @@ export class SceneLayout {
     if (this.tables.some(covers)) return null;
     // A text that is narrower than a cell must not fall between two.
     const right = length === 0 ? box.right : Math.max(box.right, box.left + 1);
-    return coveredCells({ ...box, right }).some((key) => this.taken.has(key)) ? null : placed;
+    if (coveredCells({ ...box, right }).some((key) => this.taken.has(key))) return null;
+    return isTerminal || this.isClear(box) ? placed : null;
+  }
+
+  /** In the web UI, texts and nodes lie between the cells, so two with different cells may still overlap. */
+  private isClear(line: Box): boolean {
+    const letters = widen(line, 0, -LEADING);
+    return (
+      !this.texts.some((text) => overlaps(letters, widen(this.boxOf(text), 0, -LEADING))) &&
+      !this.nodes.some((placed) => distanceToBox(letters, placed) < placed.size)
+    );
   }
 
   /** Adds a text that fits. */
