@@ -23,6 +23,8 @@ install_packages() {
 
 # Any Chromium will do, but this one starts fastest.
 has chromium-headless-shell || install_packages chromium-headless-shell
+# Only the whole browser has a back/forward cache.
+has chromium || install_packages chromium
 [ -z "$(list_missing)" ] || install_packages $(list_missing)
 missing=($(list_missing))
 

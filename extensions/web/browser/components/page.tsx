@@ -77,7 +77,7 @@ function Run({ session, state }: { readonly session: RemoteSession; readonly sta
             lesson={lesson}
             act={act}
             isOwn={state.submission === null}
-            onLeave={(name) => openLesson(name, session)}
+            onLeave={(destination) => openLesson(destination, session)}
             figure={page.figure && <Figure figure={page.figure} state={state} page={page} act={act} />}
           />
         ) : (

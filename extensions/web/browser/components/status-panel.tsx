@@ -14,6 +14,7 @@ import { hasCauseInHeading, StepList } from '../picture/step-list.tsx';
 import { PlayButtons } from '../play/buttons.tsx';
 import type { Act } from '../remote.ts';
 import type { PageState } from '../worker/page-state.ts';
+import { Fingerprint } from './fingerprint.tsx';
 import { useFittedText } from './fit-text.ts';
 import { LectureNote } from './lecture-note.tsx';
 import { isPresenting } from './presenting.ts';
@@ -60,6 +61,7 @@ export function StatusPanel({ page, act, introduces, hasSteps, invitesClick }: S
           <StyledText words={scene.detail} />
         </p>
       )}
+      {page.finished && <Fingerprint value={page.fingerprint} />}
       {hasSteps && <StepList page={page} />}
       {about.parts.length > 0 && (
         <details className="about" open={introduces}>

@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { serve } from '../../../../extensions/web/cli/serve.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { pinned, site } from '../../support/browser.ts';
+import { command } from '../../support/shell.ts';
 import { startFirefox, startWebKit } from './webdriver.ts';
 
 const folder = temporaryFolder();
@@ -72,4 +73,22 @@ test.for([
   await browser.waitFor(`!!$('.feedback[data-kind=right]')`);
   await browser.click('.steps .main');
   await browser.waitFor(`$('.steps').textContent.includes('2 of')`);
+});
+
+test('an HTML file with runs side by side has the same results in Firefox, and opens one of them', async ({ skip }) => {
+  const browser = (await startFirefox(mkdtempSync(join(folder, 'home-')))) ?? skip('for lack of Firefox');
+  const file = join(folder, 'five.html');
+  const vary = ['--vary', 'system=gossip,news', '--vary', 'fault=partition', '--until', '80s'];
+  const { runs } = JSON.parse((await command(['demo/five', ...vary, '--json', '--page', file])).out);
+  await browser.send('SetWindowRect', { width: 1366, height: 850 });
+  await browser.send('Navigate', { url: `${pathToFileURL(file).href}#1:20` });
+  const hasRows = `!!$('.side-by-side[aria-busy=false][data-time="80000000"]')`;
+  await browser.waitFor(hasRows);
+  const totals = runs.flatMap(({ sides }) => sides.map(({ requests }) => String(requests.total)));
+  expect(await browser.evaluate(`$$('article .shares > span').map((each) => each.textContent)`)).toEqual(totals);
+
+  await browser.click('article button', 'news');
+  await browser.waitFor(`$('.page[aria-busy=false]')?.dataset.fingerprint === '${runs[1].report.run.fingerprint}'`);
+  await browser.evaluate('history.back()');
+  await browser.waitFor(hasRows);
 });

@@ -51,5 +51,5 @@ export async function expectPinned(page: Page, selector: string, name: string): 
     seen = now;
   }
   expect(seen.trim()).not.toBe('');
-  await expect(seen).toMatchFileSnapshot(file);
+  await expect(seen.replace(/(?<=Fingerprint: )\w+/, '…')).toMatchFileSnapshot(file);
 }

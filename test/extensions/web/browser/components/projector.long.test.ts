@@ -3,7 +3,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { executablePath } from '../../../../../scripts/browser.ts';
 import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
 import { isFull } from '../../../../support/long.ts';
-import { closeTabs, newTab, open, sharedBrowser, written } from '../../../support/browser.ts';
+import { closeTabs, newTab, open, pinned, sharedBrowser, written } from '../../../support/browser.ts';
 
 const folder = temporaryFolder();
 afterAll(closeTabs);
@@ -30,6 +30,26 @@ describe.skipIf(executablePath === undefined)('on a projector', () => {
       await page.close();
     },
   );
+
+  test('a long headline above the note of a lecture is whole, and large enough to read', async () => {
+    const page = await project('lectures/chord-partition', '0:53');
+    await page.locator('.lecture-note', { hasText: 'The last writer wins' }).waitFor();
+    const { hidden, size } = await page.locator('.sentence').evaluate((box) => ({
+      hidden: box.scrollHeight - box.clientHeight,
+      size: Number.parseFloat(getComputedStyle(box).fontSize),
+    }));
+    expect(hidden).toBeLessThanOrEqual(1);
+    expect(size).toBeGreaterThanOrEqual(16);
+    await page.close();
+  });
+
+  test('a finished run shows its fingerprint', async () => {
+    const page = await project('demo/chord', '0:01');
+    expect(await page.getByText('Fingerprint').count()).toBe(0);
+    await page.locator('.bar[data-complete=true]').press('End');
+    await page.getByText(`Fingerprint: ${pinned['scenarios/demo/chord.yaml'].fingerprint}`).waitFor();
+    await page.close();
+  });
 
   test('the repair is in sight without a click, and takes no room from the steps or the distances', async () => {
     // The story is over, so a lookup is drawn again.

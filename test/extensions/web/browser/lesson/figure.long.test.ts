@@ -14,6 +14,21 @@ const LESSON = `lessons/${NAME}.html`;
 const goTo = (page: Page, step: string) => page.getByRole('button', { name: step, exact: true }).click();
 const copiesIn = (page: Page, side: number) => page.locator('.figure svg').nth(side).getByText('stop press').count();
 
+/** The pairs of texts in one column whose middles are closer than the size of their fonts. */
+function listOverlaps(picture: Element): readonly string[] {
+  const texts = [...picture.querySelectorAll('text')].map((text) => {
+    const { left, right, y, height } = text.getBoundingClientRect();
+    const size = Number.parseFloat(getComputedStyle(text).fontSize);
+    return { words: text.textContent, left, right, middle: y + height / 2, size };
+  });
+  return texts.flatMap((a, index) =>
+    texts
+      .slice(index + 1)
+      .filter((b) => a.left < b.right && b.left < a.right && Math.abs(a.middle - b.middle) < (a.size + b.size) / 2)
+      .map((b) => `${a.words} / ${b.words}`),
+  );
+}
+
 describe.skipIf(executablePath === undefined)('the figures of a lesson', () => {
   const visit = serveSite();
 
@@ -52,6 +67,40 @@ describe.skipIf(executablePath === undefined)('the figures of a lesson', () => {
     const { y, height } = await page.locator('.steps').boundingBox();
     expect(y + height).toBe(664);
   });
+
+  it.each(['09-dead-or-only-silent', '03-two-neighbours-crash'])(
+    'are wholly in view on a phone, in %s',
+    async (name) => {
+      const page = await visit(`lessons/${name}.html`);
+      await goTo(page, 'Step 3');
+      await page.setViewportSize({ width: 390, height: 720 });
+      await soon(async () => {
+        const [stage, steps, choices] = await Promise.all(
+          ['.stage', '.steps', '.guesses'].map((css) => page.locator(css).boundingBox()),
+        );
+        expect(stage.height).toBeGreaterThan(250);
+        expect(stage.y + stage.height).toBeLessThanOrEqual(steps.y);
+        expect(choices.y + choices.height).toBeLessThan(stage.y);
+      });
+    },
+  );
+
+  it.each(['10-which-one-2-news', '10-which-one-5-supernodes'])(
+    'have no two texts on each other, in %s',
+    async (name) => {
+      const page = await visit(`lessons/${name}.html`);
+      const picture = page.locator('[aria-busy=false] #picture');
+      for (const [width, height] of [
+        [1024, 768],
+        [1440, 900],
+        [1920, 1080],
+      ]) {
+        await page.setViewportSize({ width, height });
+        await soon(async () => expect(await picture.boundingBox()).toEqual(await page.locator('.stage').boundingBox()));
+        expect(await picture.evaluate(listOverlaps)).toEqual([]);
+      }
+    },
+  );
 
   it("make no element and no script of a stranger's texts", async () => {
     const lesson = recordingNamed(NAME);
