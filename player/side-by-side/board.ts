@@ -13,7 +13,6 @@ import { findSide } from '../../sim/observers/recovery/splits.ts';
 import { overdueAfterUs } from '../../sim/scenario/deadlines.ts';
 import { measuredTime } from '../../sim/scenario/measured.ts';
 import type { TimeWindow } from '../../sim/scenario/plan.ts';
-import { groupServers } from './crashes.ts';
 import type { Moment } from './facts.ts';
 import { readFaults } from './faults.ts';
 import { formatTime } from './format.ts';
@@ -87,14 +86,14 @@ export function buildBoard(runs: Runs, step: number, cells: number): Board {
   const untilUs = Math.max(fromUs, Math.min(period.untilUs, shown.untilUs, nowUs));
   const phases = namePhases(moments, shown, cells);
   const differences = describeDifferences(runs, nowUs);
-  const hasServers = runs.tracks.some(({ simulation }) => groupServers(simulation).size > 0);
+  const hasSeveralSystems = findCommon(plans.map(({ system }) => system.name)) === null;
+  const seed = findCommon(plans.map((plan) => plan.seed));
   const steps = [fromUs, untilUs].map((us) => Math.min(step, runs.stepAt(us)));
   const rows = moments.map((moment, index) => {
     const { label } = experiment.runs[index];
     const own = [...nameVariant(moment.plan, plans, label), ...(faults === null ? moment.faults.sentences : [])];
-    return buildRow(moment, { label, own, sides: split && sides[index], period, steps, phases, plans, hasServers });
+    return buildRow(moment, { label, own, sides: split && sides[index], period, steps, phases, hasSeveralSystems });
   });
-  const isRanked = findCommon(plans.map(({ system }) => system.name)) === null && faults?.length !== 0;
   return {
     title: experiment.title,
     subject: describeSubject(experiment),
@@ -104,8 +103,8 @@ export function buildBoard(runs: Runs, step: number, cells: number): Board {
     isFair: differences.length === 0,
     conditions: [
       ...(differences.length === 0 ? ['Same conditions.'] : differences),
-      describeSeeds(plans),
-      ...(isRanked ? [NO_RANKING] : []),
+      seed === null ? 'Each row is one seed.' : `One seed (${seed}).`,
+      ...(hasSeveralSystems && faults?.length !== 0 ? [NO_RANKING] : []),
     ],
     phases,
     period: `Requests from ${formatTime(fromUs)} to ${formatTime(untilUs)}`,
@@ -181,11 +180,6 @@ function describeDifferences({ differsFromUs, unequal }: Runs, nowUs: number): r
     ...begun.map(([subject, us]) => `The ${subject} differ from ${formatTime(us)} on.`).reverse(),
     ...unequal.flatMap(({ subject, name }) => (subject === null ? `The runs differ in their ${name}.` : [])),
   ];
-}
-
-function describeSeeds(plans: readonly Plan[]): string {
-  const seed = findCommon(plans.map((plan) => plan.seed));
-  return seed === null ? 'Each row is one seed.' : `One seed (${seed}).`;
 }
 
 function describeMeanings(plans: readonly Plan[]): Board['meanings'] {

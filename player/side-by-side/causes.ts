@@ -74,11 +74,11 @@ function createExplainer(
   const isCalm = faultUs === Infinity;
   const earlier = moment.requests.filter((each) => !isCalm && each.startUs < faultUs && !wasOvertaken(each, faultUs));
   const before = earlier.filter((request) => resultAt(request, moment.nowUs).kind === kind).length;
-  const wasThere = before > 0 && 2 * before * counted.length >= same.length * earlier.length;
+  const growth = (same.length * earlier.length) / (before * counted.length);
   const ageUs = kind === 'denied' && (before > 0 || isCalm) ? findAgeLimit(same, counted) : null;
   if (ageUs !== null)
-    return () => `files under ${formatDuration(ageUs)} old had not spread${wasThere ? ', as before the fault' : ''}`;
-  if (wasThere) return nameSymptom;
+    return () => `files under ${formatDuration(ageUs)} old had not spread${growth <= 1.25 ? ', as before the fault' : ''}`;
+  if (growth <= 2) return nameSymptom;
   const findHindrance = listHindrances(kind, moment);
   return (request: TrackedRequest) =>
     (request.end?.hadFalseAlarm && !isTimeout ? 'live peers were declared dead' : findHindrance(request)) ??

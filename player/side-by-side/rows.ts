@@ -1,7 +1,6 @@
 /** One row of the board: the shares of a run, their price, and its main cause of failures. */
 import { sumOf } from '../../sim/base/collections.ts';
 import { hasJudge } from '../../sim/contract/no-judge.ts';
-import type { Plan } from '../../sim/index.ts';
 import { findSide, outlastsSplit, type Split } from '../../sim/observers/recovery/splits.ts';
 import type { RequestCounts } from '../../sim/report/requests.ts';
 import { nameSide } from '../../sim/report/sides.ts';
@@ -21,7 +20,6 @@ import { formatTime } from './format.ts';
 import type { Cell } from './marks.ts';
 import { fillCells, type Phase } from './strip.ts';
 import { resultAt, type SplitReading, stopsProcesses, type TrackedRequest } from './track.ts';
-import { describeVariant } from './traits.ts';
 
 export interface BoardRow {
   readonly label: string;
@@ -58,9 +56,7 @@ interface RowContext {
   /** The first and the last step of the period so far. */
   readonly steps: readonly number[];
   readonly phases: readonly Phase[];
-  readonly plans: readonly Plan[];
-  /** Whether any run has servers. */
-  readonly hasServers: boolean;
+  readonly hasSeveralSystems: boolean;
 }
 
 const MAX_STOPS = 3;
@@ -68,7 +64,7 @@ const MAX_STOPS = 3;
 const NOTABLE_SHARE = 0.02;
 
 export function buildRow(moment: Moment, context: RowContext): BoardRow {
-  const { label, own, sides, period, steps, phases, plans, hasServers } = context;
+  const { label, own, sides, period, steps, phases, hasSeveralSystems } = context;
   const { track, plan, nowUs, requests, faults } = moment;
   const inWindow = (window: TimeWindow) => requests.filter(({ startUs }) => isInWindow(startUs, window));
   const counted = inWindow(period).filter((request) => sides === null || !outlasts(request, sides.split, nowUs));
@@ -81,7 +77,7 @@ export function buildRow(moment: Moment, context: RowContext): BoardRow {
   });
   const causes = describeCauses(counted, moment);
   const servers = sides === null ? [] : describeServers(sides.split, names, track.simulation);
-  const victims = faults.stops.slice(0, MAX_STOPS).map((stop) => describeVictims(stop, track, hasServers));
+  const victims = faults.stops.slice(0, MAX_STOPS).map((stop) => describeVictims(stop, track, hasSeveralSystems));
   const spared = faults.firings.some(({ kind }) => stopsProcesses(kind)) ? describeSpared(track, nowUs) : [];
   const failures = sumOf(strips, ({ counts }) => counts.wrong + counts.noResult);
   const isSideDown = strips.some(({ counts }) => counts.total > 0 && counts.correct === 0);
@@ -89,7 +85,7 @@ export function buildRow(moment: Moment, context: RowContext): BoardRow {
     ...describeState(moment),
     ...(isSideDown ? servers : []),
     ...(failures < NOTABLE_SHARE * counted.length ? [...spared, ...victims] : []),
-    ...[causes, victims, servers, describeVariant(plan, plans), spared].flat(),
+    ...[causes, victims, servers, spared].flat(),
   ]);
   const measured = countRequests(inWindow(measuredTime(plan)), nowUs);
   return {

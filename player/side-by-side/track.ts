@@ -50,6 +50,7 @@ export interface Traffic {
   readonly nowUs: number;
   readonly messages: number;
   readonly peerUs: number;
+  readonly processes: number;
 }
 
 /** What a run had when processes stopped. Those that start later must not change what is said about that. */
@@ -79,8 +80,7 @@ export class Track {
   readonly requests: TrackedRequest[] = [];
   /** One for each step that the run has passed; null before the first split. */
   readonly readings: (SplitReading | null)[] = [];
-  /** For each of those steps: how many processes had been started. */
-  readonly sizes: number[] = [];
+  /** Also one for each step. */
   readonly traffic: Traffic[] = [];
   /** The ordinary peers that ran after the latest disturbance. */
   private peers = { sinceUs: -1 as number | null, count: 0 };
@@ -107,7 +107,6 @@ export class Track {
   advance(timeUs: number, isTimeUp: () => boolean): boolean {
     while (this.simulation.runUntil(Math.min(timeUs, this.limitUs), SLICE) >= SLICE) if (isTimeUp()) return false;
     this.readings.push(this.read());
-    this.sizes.push(this.simulation.world.size);
     this.traffic.push(this.readTraffic());
     return true;
   }
@@ -121,7 +120,7 @@ export class Track {
       const running = allProcesses(world).filter(({ role, status }) => role === peerRole && status === 'up');
       this.peers = { sinceUs: lastDisturbanceUs, count: running.length };
     }
-    return { nowUs, messages: counters.sent, peerUs };
+    return { nowUs, messages: counters.sent, peerUs, processes: world.size };
   }
 
   /** Carries out the action at the last step, unless the run has ended before. @returns whether it has changed anything. */

@@ -15,8 +15,8 @@ export interface HostRow {
 
 /** The hosts that all runs have at that step. */
 export function listHosts(tracks: readonly Track[], step: number): readonly HostRow[] {
-  const byRun = tracks.map(({ simulation, sizes }) =>
-    Map.groupBy(allProcesses(simulation.world).slice(0, sizes[step]), ({ host }) => host),
+  const byRun = tracks.map(({ simulation, traffic }) =>
+    Map.groupBy(allProcesses(simulation.world).slice(0, traffic[step].processes), ({ host }) => host),
   );
   return [...byRun[0].keys()].flatMap((host) => {
     const names = byRun.map((hosts) => hosts.get(host)?.map(({ name }) => name) ?? []);
