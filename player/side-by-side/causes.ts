@@ -77,7 +77,8 @@ function createExplainer(
   const growth = (same.length * earlier.length) / (before * counted.length);
   const ageUs = kind === 'denied' && (before > 0 || isCalm) ? findAgeLimit(same, counted) : null;
   if (ageUs !== null)
-    return () => `files under ${formatDuration(ageUs)} old had not spread${growth <= 1.25 ? ', as before the fault' : ''}`;
+    return () =>
+      `files under ${formatDuration(ageUs)} old had not spread${growth <= 1.25 ? ', as before the fault' : ''}`;
   if (growth <= 2) return nameSymptom;
   const findHindrance = listHindrances(kind, moment);
   return (request: TrackedRequest) =>

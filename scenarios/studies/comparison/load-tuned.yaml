@@ -2,7 +2,7 @@
 study: How many requests can a fast index serve?
 scenario: common.yaml
 set:
-  { system: superpeer, config.superpeers: 1, duration: 15s, cool-down: 2s, churn: null, measure.from: 10s,
+  { system: superpeer, variant: hardened, config.superpeers: 1, duration: 15s, cool-down: 2s, churn: null, measure.from: 10s,
     network.latency: 2ms, processing: [{ time: 5ms }, { nodes: superpeer, time: 1ms }],
     workload.request: { clients: 1, think: { exponential: 20ms }, from: 8s } }
 vary:

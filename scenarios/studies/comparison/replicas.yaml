@@ -2,7 +2,7 @@
 study: What do replicas cost in Chord's write throughput?
 scenario: common.yaml
 set:
-  { duration: 12s, cool-down: 2s, churn: null, measure: { from: 7s }, network.latency: 2ms, processing.time: 5ms,
+  { variant: paper, duration: 12s, cool-down: 2s, churn: null, measure: { from: 7s }, network.latency: 2ms, processing.time: 5ms,
     config.files.size: 100B, workload: { upload: { clients: 1, from: 5s } } }
 vary:
   replicas: { config.replicas: [1, 3, 5] }
