@@ -46,10 +46,11 @@ export async function expectPinned(page: Page, selector: string, name: string): 
   let seen = '';
   for (let same = 0, looks = 0; seen !== pinned && same < patience && looks < 8 * patience; looks++) {
     if (looks > 0) await sleep(POLL_MS);
-    const now = String(await page.evaluate(`(${OUTLINE})(${JSON.stringify(selector)})`));
+    const outline = String(await page.evaluate(`(${OUTLINE})(${JSON.stringify(selector)})`));
+    const now = outline.replace(/(?<=Fingerprint: )\w+/, '…');
     same = now === seen && now.trim() !== '' ? same + 1 : 0;
     seen = now;
   }
   expect(seen.trim()).not.toBe('');
-  await expect(seen.replace(/(?<=Fingerprint: )\w+/, '…')).toMatchFileSnapshot(file);
+  await expect(seen).toMatchFileSnapshot(file);
 }
