@@ -15,9 +15,9 @@ export function hasJudge({ judge }: Pick<System, 'judge'>): boolean {
   return !('acceptsAll' in judge.verdict);
 }
 
-/** Whether an operation has this verdict only because the system has no judge. */
+/** Whether an operation has this verdict only because nothing has checked its result. */
 export function isUnjudged(system: Pick<System, 'judge'>, verdict: string | undefined): boolean {
-  return verdict === 'correct' && !hasJudge(system);
+  return verdict === NOT_JUDGED || (verdict === 'correct' && !hasJudge(system));
 }
 
 /** The name of a verdict for people. */

@@ -32,6 +32,8 @@ export interface Tally {
   /** Whether `correct results` has judged a result, and the first wrong one. */
   readonly hasResult: boolean;
   readonly wrong: Violation | null;
+  /** Whether the judge has given up on a result. */
+  readonly hasUnjudged: boolean;
   /** When the first operation began whose result the judge forbids under packet loss. */
   readonly forbiddenUs: number | null;
   /** The number of operations without a result in the whole run. */
@@ -48,7 +50,7 @@ export const NO_COUNTS: Counts = { ended: 0, failed: 0, streak: null, lastFailur
 /** @param missing the earlier operations without a result, which are all left out. */
 export function startTally(fromUs: number, missing: number): Tally {
   const leftOut = missing > 0 ? { [SETTLING]: missing } : {};
-  const judged = { hasResult: false, wrong: null, forbiddenUs: null };
+  const judged = { hasResult: false, wrong: null, hasUnjudged: false, forbiddenUs: null };
   return { fromUs, kinds: {}, hasSuccess: false, ...judged, missing, leftOut, excused: 0, unexcused: null };
 }
 
