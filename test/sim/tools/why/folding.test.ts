@@ -41,3 +41,20 @@ test.each([
   const lines = counts.map((count, second) => line(second, 'beat', [`beats ${count}`, 'up true']));
   expect(foldLines(lines)).toMatchObject([{ times: 3, details: [...details, 'up true'] }]);
 });
+
+const beat = (second: number, from: string, count: number, more = {}) =>
+  line(second, `${from} → master: beat ${second}`, [`master: beats ${count}`], { isTimed: true, ...more });
+
+test('of the heartbeats of each process, only the first and the last remain', () => {
+  const lines = foldLines(indices(10).map((second) => beat(second, `s-${second % 2}`, second)));
+  expect(lines.map(({ event }) => event)).toEqual([0, 1, 8, 9]);
+  expect(lines[0].details).toEqual(['master: beats 0', '(3 later repetitions not shown)']);
+});
+
+test.each([
+  ['a number falls', [1, 2, 0, 1, 2], {}],
+  ['no timer has led to them', [1, 2, 3, 4, 5], { isTimed: false }],
+  ['they are faulty', [1, 2, 3, 4, 5], { faulty: true }],
+])('similar steps keep their lines if %s', (_, counts, more) => {
+  expect(foldLines(counts.map((count, second) => beat(second, 's', count, more)))).toHaveLength(5);
+});
