@@ -25,18 +25,25 @@ export function findIdleWorkloads({ simulation, statistics, properties = [] }: A
     const { operation: subject, plural, skipped, begun } = entry;
     const hasFewSkips = skipped > 0 && skipped < NEGLIGIBLE_SHARE * total;
     if (!isInWorkload(subject, plan)) return [];
+    const why = describeSkips(skipped, simulation.busy[subject] ?? 0);
     if (!hasFewSkips && isMostlySkipped(entry, plan)) {
       const counts = `${formatNumber(skipped)} ${plural} were skipped, and ${formatNumber(begun)} began`;
-      return { subject, evidence: `${counts}: the clients had nothing to request. So the load is lower than written.` };
+      return { subject, evidence: `${counts}: the clients ${why}. So the load is lower than written.` };
     }
     const hasFailed = hasVerdict && !hasSuccess(entry);
     // Requests that all failed matter more than an entry that made none.
     if (skipped > 0 && hasSilentEntry(subject, simulation) && !(hasFailed && begun > 0)) {
-      const skips = `The clients had nothing to request, so the run has skipped ${formatNumber(skipped)} of the ${plural}.`;
+      const skips = `The clients ${why}, so the run has skipped ${formatNumber(skipped)} of the ${plural}.`;
       return { subject, evidence: `A workload of "${subject}" made no request. ${skips}` };
     }
     return hasFailed ? { subject, evidence: `No ${plural} succeeded: ${describeEndings(entry)}.` } : [];
   });
+}
+
+/** Completes "the clients …". */
+function describeSkips(skipped: number, busy: number): string {
+  if (busy === 0) return 'had nothing to request';
+  return busy === skipped ? 'were busy' : 'were busy, or had nothing to request';
 }
 
 /** The kinds of operations that this run has tested. A search warns only of those that no run has. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { register } from '../../../../docs/examples/register.ts';
 import { search } from '../../../../lib/index.ts';
 import { news } from '../../../../lib/systems.ts';
 import { simulate } from '../../../../lib/test.ts';
@@ -47,4 +48,9 @@ test.each([
   captureWarnings();
   const { warnings } = await search(copies, echoing(...echoes), { runs: 20 });
   expect(warnings.join().includes('No run tested "echo"')).toBe(warns);
+});
+
+test('clients that wait for a result are called busy', () => {
+  const scenario = { nodes: 1, duration: '10s', network: { local: '1s' }, workload: { read: { every: '100ms' } } };
+  expect(warn(register, scenario)).toEqual([expect.stringContaining('the clients were busy. So')]);
 });
