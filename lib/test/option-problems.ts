@@ -86,6 +86,7 @@ function relocateProblem(problem: Problem, system: System, { writes, config }: W
   if (property !== undefined && !Object.hasOwn(propertiesOf(system), property))
     return { ...problem, path: '', ...describeUnknownProperty(property, system) };
   const path = problem.path
+    .replace(/^hunt\.(participants\.[^.]+)/, '$1.count')
     .replace(/^hunt\./, '')
     .replace(/^network\.calm/, 'calm')
     .replace(/^workload\.\d+/, inner[1] in Object(writes) ? 'writes' : 'operations');

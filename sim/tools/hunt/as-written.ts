@@ -33,10 +33,11 @@ export function hasOnlyHuntFaults(scenario: RawMap, plan: Plan): boolean {
  * The ranges of `hunt:` that also hold for smaller scenarios. A single value may become smaller, as
  * in a scenario.
  */
-export function shrinkRanges({ nodes, latency }: HuntSettings): RawMap | undefined {
+export function shrinkRanges({ nodes, participants, latency }: HuntSettings): RawMap | undefined {
   const isRange = (range: readonly [number, number] | undefined) => range !== undefined && range[0] < range[1];
   const ranges = {
     ...(isRange(nodes) ? { nodes } : {}),
+    ...(participants ? { participants } : {}),
     ...(isRange(latency) ? { latency: latency?.map(durationText) } : {}),
   };
   return Object.keys(ranges).length === 0 ? undefined : ranges;
