@@ -18,6 +18,8 @@ const page = readFileSync('docs/how-to/write-a-protocol.md', 'utf8');
 const sources = [
   'docs/examples/ping.ts',
   'docs/examples/leaders.ts',
+  'docs/examples/chain/schemas.ts',
+  'docs/examples/chain/system.ts',
   'docs/examples/plumtree/peer.ts',
   'docs/examples/plumtree/plumtree.ts',
   'protocols/gossip/messages.ts',

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { command } from '../../extensions/support/shell.ts';
+import '../../../docs/examples/one-run.test.ts';
 import '../../../docs/examples/ring.test.ts';
 
 const readme = readFileSync('README.md', 'utf8');
@@ -17,6 +18,6 @@ test.each(sessions)('the README quotes only what "peerscope %s" prints', async (
   for (const text of quoted) expect(joinWords(out)).toContain(joinWords(text));
 });
 
-test("the README's property test is the one that this suite runs", () => {
-  expect(readme).toContain(readFileSync('docs/examples/ring.test.ts', 'utf8'));
+test.each(['ring', 'one-run'])("the README's test %s is the one that this suite runs", (name) => {
+  expect(readme).toContain(readFileSync(`docs/examples/${name}.test.ts`, 'utf8'));
 });
