@@ -2,8 +2,8 @@ import { closeSync, ftruncateSync, openSync, rmSync, writeSync } from 'node:fs';
 import { openPart } from '../../loader/disk/write.mjs';
 import { describeError, describeWriteFailure, InputError } from '../../loader/process/errors.ts';
 import type { IncompleteFile } from './incomplete.ts';
-import { type OutputTarget, parseDescriptor } from './target.ts';
-import { describeUnfinished, type Ending, finishOutput } from './write.ts';
+import { type Ending, type OutputTarget, parseDescriptor } from './target.ts';
+import { describeUnfinished, finishOutput } from './write.ts';
 
 const BUFFERED_CHARACTERS = 1 << 18;
 const LINE_FEED = 10;

@@ -5,6 +5,11 @@ import { readVersion, type Version } from '../../loader/disk/write.mjs';
 import { orNull } from '../../loader/process/errors.ts';
 import { type Env, resolveUserPath } from '../../loader/process/user.ts';
 
+export interface Ending {
+  /** Whether a signal or an error has ended the work. The user has agreed to replace a file only by a whole result. */
+  readonly isCutShort?: boolean;
+}
+
 export interface OutputTarget {
   /** As the user wrote it. */
   readonly path: string;

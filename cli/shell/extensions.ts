@@ -9,8 +9,7 @@ import type { Source } from '../../loader/load.ts';
 import type { LoadedRecording } from '../../loader/recording.ts';
 import type { AddCommand } from '../commands/command.ts';
 import type { ReplayOptions } from '../commands/running.ts';
-import type { OutputTarget } from '../files/target.ts';
-import type { Ending } from '../files/write.ts';
+import type { Ending, OutputTarget } from '../files/target.ts';
 import type { ExitCode } from './exit-code.ts';
 
 /** Code is loaded only when it is needed, so that `--help` and a plain run start fast. */

@@ -2,7 +2,7 @@
 
 import { exercisePanel } from '../../player/lesson/exercise.ts';
 import { findRightAnswer, type Lesson, type LessonPart, questionAt } from '../../player/lesson/lesson.ts';
-import { partNumber } from '../../player/lesson/parts.ts';
+import { partNumber } from '../../player/lesson/part-order.ts';
 import { sumOf } from '../../sim/base/collections.ts';
 import type { Exercise } from '../../sim/recording/lesson/course.ts';
 import type { SettingValues, StudentProgress } from '../../sim/recording/lesson/progress.ts';

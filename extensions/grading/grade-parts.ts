@@ -1,7 +1,7 @@
 /** Grades each part of a submitted lesson against the teacher's file of that part. Most lessons have one part. */
 
 import { createLesson, type Lesson } from '../../player/lesson/lesson.ts';
-import { partNumber } from '../../player/lesson/parts.ts';
+import { partNumber } from '../../player/lesson/part-order.ts';
 import { errorText } from '../../sim/contract/contract-violation.ts';
 import { NO_PROGRESS, type StudentProgress } from '../../sim/recording/lesson/progress.ts';
 import { hasTasks } from '../../sim/recording/lesson/submission.ts';

@@ -1,19 +1,7 @@
 /** A lesson about several runs has one part for each. This file says where a part stands, and where it leads. */
 
-import type { LessonDetails } from '../../sim/recording/lesson/course.ts';
 import type { Lesson, LessonPart, LessonState } from './lesson.ts';
-
-export const partNumber = ({ part = 1 }: LessonDetails): number => part;
-
-const listEarlierParts = ({ details, otherParts }: Lesson): readonly LessonPart[] =>
-  otherParts.filter((part) => partNumber(part.lesson.details) < partNumber(details));
-
-export const findPreviousPart = (lesson: Lesson): LessonPart | null => listEarlierParts(lesson).at(-1) ?? null;
-
-export const findFirstPart = (lesson: Lesson): LessonPart | null => listEarlierParts(lesson).at(0) ?? null;
-
-export const findNextPart = (lesson: Lesson): LessonPart | null =>
-  lesson.otherParts.at(listEarlierParts(lesson).length) ?? null;
+import { findNextPart, listEarlierParts, partNumber } from './part-order.ts';
 
 /** As in "part 3 of 5". Null for a lesson without other parts. */
 export function locatePart(lesson: Lesson): { readonly n: number; readonly all: number } | null {

@@ -4,7 +4,7 @@ import { NO_PROGRESS } from '../../sim/recording/lesson/progress.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import type { Recording } from '../../sim/recording/recording.ts';
 import { recordingText } from '../../sim/recording/write.ts';
-import { partNumber } from './parts.ts';
+import { partNumber } from './part-order.ts';
 
 /** The same submission, as if it came from the part with this number. @throws RecordingError */
 export function turnToPart(submission: Recording, number: number): Recording {

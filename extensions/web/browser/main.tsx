@@ -15,7 +15,7 @@ import { isEmbedded, site, version } from './hosting.ts';
 import { drawInLanguage } from './language/choice.ts';
 import { t } from './language/t.ts';
 import { resumeLesson } from './lesson/next.tsx';
-import { followOtherTabs } from './lesson/progress.ts';
+import { followOtherTabs } from './lesson/other-tabs.ts';
 import { decodeRun, LinkTooLargeError } from './link.ts';
 import { autoplay } from './play/autoplay.ts';
 import { applyUrlOverrides } from './play/url.ts';

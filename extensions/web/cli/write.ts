@@ -1,8 +1,8 @@
 /** Writes a run as an HTML file, for `page`, `--page` and `hunt --pages`. */
 
 import { parse } from 'node:path';
-import type { OutputTarget } from '../../../cli/files/target.ts';
-import { type Ending, writeOutput } from '../../../cli/files/write.ts';
+import type { Ending, OutputTarget } from '../../../cli/files/target.ts';
+import { writeOutput } from '../../../cli/files/write.ts';
 import type { Shell } from '../../../cli/shell/shell.ts';
 import { listOutsideFiles } from '../../../loader/data-files.ts';
 import { writeNew } from '../../../loader/disk/write.mjs';

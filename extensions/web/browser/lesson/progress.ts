@@ -5,7 +5,6 @@
 
 import { mergeProgress, serializeProgress } from '../../../../player/lesson/stored-progress.ts';
 import type { StudentProgress } from '../../../../sim/recording/lesson/progress.ts';
-import type { RemoteSession } from '../remote.ts';
 
 const KEY = 'peerscope.lessons';
 
@@ -59,26 +58,5 @@ export function watchWork(listener: () => void): void {
   addEventListener('pageshow', ({ persisted }) => persisted && listener());
 }
 
-/** Passes the progress of other tabs on to the open lesson, also while an explanation hides it. */
-export function followOtherTabs(session: RemoteSession): void {
-  let hasMissed = false;
-  const passOn = () => {
-    const { page, submission } = session.getSnapshot();
-    hasMissed = page === null;
-    if (page?.lesson == null || submission !== null) return;
-    const stored = loadWork();
-    for (const id of [page.lesson.id, ...page.lesson.otherIds]) {
-      const work = stored[id];
-      const part = id === page.lesson.id ? undefined : id;
-      if (isProgress(work)) session.act({ kind: 'lesson', step: { kind: 'adopt', work, id: part } });
-    }
-  };
-  watchWork(passOn);
-  // A slow page opens with the progress of the time when it began to load.
-  session.subscribe(() => {
-    if (hasMissed) passOn();
-  });
-}
-
-const isProgress = (work?: Partial<StudentProgress>): work is StudentProgress =>
+export const isProgress = (work?: Partial<StudentProgress>): work is StudentProgress =>
   work?.answers != null && [work.tries, ...Object.values(work.answers)].every(Array.isArray);
