@@ -87,6 +87,8 @@ describe('without a fault', () => {
     'pause: { nodes: any, for: 2s }',
     'isolate: any 2',
     'partition: [any 3, rest]',
+    'degrade: { nodes: any, loss: 50%, for: 5s }',
+    'degrade: { from: any, to: any 2, latency: 1s }',
     'crash: { nodes: any, when: sent, within: 9s }',
   ])('keeps the victims of a later "%s"', (fault) => {
     const text = `${GOSSIP}faults: [{ at: 5s, crash: any }, { at: 20s, ${fault} }]\n`;
