@@ -27,14 +27,14 @@ test('with a majority, the isolated primary acknowledges nothing, and the other 
   expect(new Set(confirmedBy)).toEqual(new Set([run.node('west').address]));
 });
 
-test('a write that waited for a paused primary is refused after a failover', () => {
+test('a write that waited for a paused primary is aborted after a failover', () => {
   const run = simulate(failover, {
     ...setup,
     variant: 'fixed',
     faults: [{ at: '1s', pause: { nodes: 'east', for: '10s' } }],
     script: [{ at: '10s', write: { node: 'east' } }],
   }).finish();
-  expect(run.operations[0].outcome).toEqual({ kind: 'not confirmed' });
+  expect(run.operations[0].status).toBe('aborted');
 });
 
 /** With the variant `flawed`, the same runs find the bug. */
