@@ -45,7 +45,7 @@ describe('shrink', () => {
     expect(turn.mock.calls.length).toBe(0);
   });
 
-  test('shows the first line of a message, and keeps long lines of its causal trace behind their time', async () => {
+  test('shows the whole message once, and keeps long lines of its causal trace behind their time', async () => {
     const systems = withMessage(`${'word '.repeat(14)}end\nthe second line`);
     const setting = { ...AT_ONCE, systems, isTerminal: true, columns: 60 };
     expect(await outputOf('shrink crash.yaml --quiet --out wordy.yaml', setting)).toMatchInlineSnapshot(`
@@ -54,6 +54,7 @@ describe('shrink', () => {
           violation does not occur.
         Violation: word word word word word word word word word
           word word word word word end
+        the second line.
         Property: Nobody is missing.
 
       <heading>Counterexample</>
