@@ -19,6 +19,7 @@ const MISSPELT = {
   'the value of a setting': `fuzz('', gossip, { config: { strategy: '<<push-pull|pushpull>>' } })`,
   'a duration without a unit': `simulate(chord, { config: { stabilize: <<'2s'|2000>> } })`,
   'a role': `simulate(supernode, { participants: { a: { role: '<<supernode|supernod>>' } } })`,
+  'a role beside a computed one': `simulate(lease, { participants: { a: { role: text }, b: { role: '<<keeper|keper>>' } } })`,
   'the key of a participant': `simulate(chord, { participants: { a: { <<via|vai>>: 'a' } } })`,
   'a range in a single run': `simulate(chord, { participants: { a: { count: <<2|[2, 5]>> } } })`,
   'an operation': `fuzz('', chord, { operations: { <<lookup|lookpu>>: '1/s' } })`,
@@ -26,6 +27,8 @@ const MISSPELT = {
   'a named fault': `fuzz('', chord, { faults: ['<<crash|crahs>>'] })`,
   'a written fault': `simulate(chord, { faults: [{ at: '1s', <<isolate|isloate>>: 'n1' }] })`,
   'the key of a fault': `simulate(chord, { faults: { at: 0, crash: { nodes: 1, <<restart|restrat>>: 'after 3s' } } })`,
+  'a word of a fault': `simulate(chord, { faults: [{ at: 0, disk: { nodes: 1, writes: '<<torn|tron>>' } }] })`,
+  'a word of the network': `fuzz('', lease, { network: { requests: { transport: '<<tcp|tpc>>' } } })`,
   'an argument of join': `simulate(news, { faults: [{ at: '1s', join: { <<service|servise>>: 'a' } }] })`,
   'a key of the network': `simulate(chord, { network: { <<latency|latancy>>: '1ms' } })`,
   'a metric': `simulate(chord).metric('<<lookups latency|lookup latency>>', 'p99')`,
@@ -68,6 +71,11 @@ const RIGHT = [
   `for (const name of Object.keys(chord.properties)) fuzz(name, chord, { eventually: [name, 'progress'] })`,
   `for (const fault of ['crash', 'pause']) fuzz(fault, chord, { faults: [fault, 'join'] })`,
   `simulate(lease, { expect: [{ [text]: 'always' }] }).violation(text)`,
+  `const faults = [{ at: '1s', disk: { nodes: 1, writes: 'torn' } }]; simulate(chord, { faults })`,
+  `for (const transport of ['tcp', 'udp']) fuzz('', chord, { network: { requests: { transport } } })`,
+  `const network: Network = {}; const fault: FaultEntry = {}; simulate(chord, { network, faults: [fault] })`,
+  `const scenario: Scenario<ChordTypes> = { nodes: 3 }; simulate(chord, scenario)`,
+  `const run: Run<ChordTypes> = simulate(chord); run.metric('any name')`,
   `simulate(chord).metric(text)`,
   `fuzz('', lease, { participants: { a: { role: 'holder', count: [2, 5] } } })`,
   `simulate(chord).metric('lookups latency p99')`,
@@ -118,7 +126,7 @@ const HEAD = `import { modify, search } from 'peerscope';
 import { hosted } from 'peerscope/hosted';
 import { type Context, defineSystem, type ProtocolTypes, settings, withAddresses, z } from 'peerscope/protocol';
 import { type ChordTypes, chord, gossip, news, supernode } from 'peerscope/systems';
-import { type FuzzOptions, fuzz, simulate } from 'peerscope/test';
+import { type FaultEntry, type FuzzOptions, fuzz, type Network, type Run, type Scenario, simulate } from 'peerscope/test';
 import { type LeaseTypes, lease, machine, schemas } from ${JSON.stringify(join(import.meta.dirname, 'testdata/lease.ts'))};
 declare const text: string;
 `;
