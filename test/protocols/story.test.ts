@@ -60,7 +60,8 @@ function findFalseReasons(lines: readonly ReactionLine[], run: Simulation): read
   return lines.flatMap((line) => {
     while (run.events < line.event) run.runUntil(END_US, 1);
     const observer = world.named(line.at).address;
-    const isTrue = listReasons(line, run).every(({ process: { name, address, status, ...process }, word }) => {
+    const isTrue = listReasons(line, run).every(({ process, word }) => {
+      const { name, address, status } = process;
       const replicas = allProcesses(world).filter(({ state }) => state.gateway === address);
       return {
         down: status === 'down',

@@ -82,7 +82,7 @@ mistakesIn('faults', [
   [
     'a partition with a mistyped word',
     'faults: [ { at: 1m, partition: { between: [ 0, rest ], oneway: true } } ]',
-    '4:56 faults.0.partition.oneway: found unknown key "oneway", expected one of: between, for, one-way, answers (did you mean "one-way"?)',
+    '4:56 faults.0.partition.oneway: found unknown key "oneway", expected one of: between, for, one-way, ring, answers (did you mean "one-way"?)',
   ],
   [
     'a partition for nothing',
