@@ -11,6 +11,6 @@ test('the ring repairs a crash', () => {
     script: [{ at: '2m', lookup: { node: 'any', key: 7 } }],
   }).finish();
   expect(run.violation('ideal ring')).toBeNull();
-  expect(run.operations[0].judgement?.verdict).toBe('correct');
+  expect(run.operations[0]?.judgement?.verdict).toBe('correct');
   expect(run.metric('lookups latency')).toBeLessThan(1_000_000); // microseconds
 });
