@@ -16,7 +16,11 @@ const ANY_NAME = 'some name';
 /** The keys that lead to each function in a type. */
 function listHooks(type, checker, keys: readonly (string | number)[] = []): (string | number)[][] {
   if (type.flags & TypeFlags.Union) return type.getTypes().flatMap((each) => listHooks(each, checker, keys));
-  if (!(type.flags & (TypeFlags.Object | TypeFlags.Intersection)) || UNGUARDED.includes(keys[0])) return [];
+  if (
+    !(type.flags & (TypeFlags.Object | TypeFlags.Intersection)) ||
+    UNGUARDED.includes(keys[keys[0] === 'builtIn' ? 1 : 0])
+  )
+    return [];
   // `fuzz` itself makes the `syntax` of a property.
   if (keys.at(-1) === 'syntax') return [];
   if (checker.getSignaturesOfType(type, SignatureKind.Call).length > 0) return [[...keys]];
