@@ -5,7 +5,8 @@
 import { dequal } from 'dequal';
 import { counted } from '../../../sim/base/format.ts';
 import { type Plan, SetupError } from '../../../sim/index.ts';
-import { listOverrides, loadChangedPlan, type ScenarioChange } from '../../../sim/scenario/changes.ts';
+import { loadChangedPlan } from '../../../sim/scenario/changed-plan.ts';
+import { listOverrides, type ScenarioChange } from '../../../sim/scenario/changes.ts';
 import { namesEvent } from '../../../sim/scenario/plan.ts';
 import { pathOf } from '../../../sim/scenario/play.ts';
 import { describeFaultDifference, pinVictims, searchFaultDifference } from '../../branch-comparison/faults.ts';
