@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import packageJson from '../../package.json' with { type: 'json' };
 import { withDigest, withoutDigest } from '../../sim/recording/digest.ts';
 import { readRecording } from '../../sim/recording/read.ts';
 import { bookmarksOf, injectionsOf, type Recording } from '../../sim/recording/recording.ts';
@@ -103,7 +104,11 @@ describe.skipIf(!hasTmux)('on a terminal', () => {
 
   it('a recording that was changed is said to differ, where, and the command exits 3', async () => {
     const path = at('changed.recording');
-    const original = readFileSync('scenarios/lessons/gossip-zombie.recording', 'utf8');
+    // The recording of an earlier release may differ without having been changed.
+    const original = readFileSync('scenarios/lessons/gossip-zombie.recording', 'utf8').replace(
+      /^engine: .*/m,
+      `engine: ${packageJson.version}`,
+    );
     const changed = original.replace(/^( +)seed: 3$/m, '$1seed: 4');
     expect(changed).not.toBe(original);
     writeFileSync(path, withDigest(withoutDigest(changed)));

@@ -67,6 +67,14 @@ describe('churn crashes a host only if it may hit all its processes', () => {
   });
 });
 
+test.each([
+  [true, ['keeper', 'b', 'c', 'd']],
+  [false, ['c', 'd']],
+])('with guard: %s, the crash of the host of a protected process leaves %j', (guard, up) => {
+  const faults = [{ at: '1s', crashHost: { nodes: 'b', guard } }];
+  expect(listUp(run({ keeper: rack, b: rack, c: {}, d: {} }, { faults }))).toEqual(up);
+});
+
 describe('an external process', () => {
   const participants = { a: rack, db, c: {} };
 

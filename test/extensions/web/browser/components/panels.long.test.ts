@@ -293,6 +293,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       isCurrent,
       name: `branch ${id}`,
       seenUpTo: 1200,
+      edits: id === 3 ? ['config.stabilize=1s'] : [],
       changes: [{ text: 'crash n1', afterEvent: 1100 }],
     });
     await harness.look('a tree', 'components/branches Branches', {
@@ -314,7 +315,7 @@ describe.skipIf(executablePath === undefined)('a part of the page', () => {
       chance: ['churn'],
     };
     const injected = [[{ label: 'a', atUs: 2.2e6 }], [{ label: 'b' }, { label: 'c' }]];
-    const comparison = { kind: 'difference', lines: ['trunk', 'branch 1'], injected, percent: 40 };
+    const comparison = { kind: 'difference', lines: ['trunk', 'branch 1'], injected, shared: [], percent: 40 };
     const alerts = [
       { ...comparison, difference: null },
       { ...comparison, difference },

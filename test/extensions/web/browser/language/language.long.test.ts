@@ -218,7 +218,7 @@ describe('a text', () => {
       'El valor de «longitud del camino (máx.)» debe ser 0.',
       'el número de pares apagados es 6; la meta es como máximo 3.',
       'La proporción de búsquedas correctas debe ser al menos 95%.',
-      '«ninguna sospecha falsa» deja de cumplirse en 11.769s: n0 sospecha de n4, que está vivo.',
+      '«ninguna sospecha falsa» deja de cumplirse en el instante 11.769s: n0 sospecha de n4, que está vivo.',
     ]);
   });
 
