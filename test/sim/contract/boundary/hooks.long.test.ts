@@ -53,7 +53,7 @@ function listHooksOfContract() {
 }
 
 /** Without these, the boundary leaves out the object that has the hook. */
-const REQUIRED = { operations: [], metric: '', properties: {} };
+const REQUIRED = { operations: [], metric: '', check() {} };
 
 function isGuarded(keys: readonly (string | number)[]): boolean {
   const hook = () => {};
