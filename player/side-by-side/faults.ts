@@ -73,7 +73,7 @@ function describeFault(firing: Firing, endUs: number, split: Split | undefined, 
     return [
       until === null
         ? `Since ${from}, a partition separates ${a} from ${b}.`
-        : `From ${from} to ${until}, a partition separated ${a} from ${b}.`,
+        : `From ${from} to ${until}, a partition cut ${a} from ${b}.`,
     ];
   }
   const { label } = simulation.faults[firing.fault];

@@ -40,7 +40,7 @@ describe('during and after a partition', () => {
 
   test('the board names the sides, the period, and the servers that one side lacks', () => {
     const { faults, period, rows } = at();
-    expect(faults).toEqual(['From 0:12 to 0:22, a partition separated side A (west-1 +1) from side B (east-1 +1).']);
+    expect(faults).toEqual(['From 0:12 to 0:22, a partition cut side A (west-1 +1) from side B (east-1 +1).']);
     expect(period).toBe('Requests from 0:12 to 0:22');
     expect(rows.map(({ cause }) => cause[0])).toEqual([
       expect.stringMatching(/^Why .*across the partition/),
