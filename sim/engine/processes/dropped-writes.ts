@@ -17,11 +17,14 @@ export function throwAtDroppedWrite(call: (watch: Watch) => unknown): void {
   } catch {
     // If the exception is not due to a proxy, the real call meets it too.
   }
+  watcher.isOver = true;
   if (watcher.firstWrite !== null) throw watcher.firstWrite;
 }
 
 class WriteWatcher {
   firstWrite: TypeError | null = null;
+  /** The code may have kept a stand-in, as in a cache. The engine can then freeze it, which is no write. */
+  isOver = false;
   /** An object has one stand-in, because code may compare identities. */
   private readonly standIns = new Map<object, object>();
 
@@ -44,7 +47,7 @@ class WriteWatcher {
   private createProxy(value: object): object {
     const copy = Array.isArray(value) ? [...value] : Object.setPrototypeOf({ ...value }, Object.getPrototypeOf(value));
     const noteWrite = (what: string, key: PropertyKey) => {
-      if (!Object.isFrozen(value)) return;
+      if (this.isOver || !Object.isFrozen(value)) return;
       this.firstWrite ??= new TypeError(`Cannot ${what} property '${String(key)}' of a read only object`);
       throw this.firstWrite;
     };
@@ -52,7 +55,7 @@ class WriteWatcher {
       // What the code has written itself into a part that is not frozen is its own.
       get: (_, key, proxy) => {
         const part = Reflect.get(copy, key, proxy);
-        return Object.hasOwn(value, key) && part === Reflect.get(value, key) ? this.watch(part) : part;
+        return !this.isOver && Object.hasOwn(value, key) && part === Reflect.get(value, key) ? this.watch(part) : part;
       },
       // An assignment ends in this trap too.
       defineProperty(_, key, descriptor) {
