@@ -20,7 +20,7 @@ describe.skipIf(executablePath === undefined)('the header', () => {
   it('has no button for a class above a run, and "Submit" in a challenge', async () => {
     const page = await open('scenarios/play/supernode.html', { reducedMotion: 'reduce' });
     await page.locator(PICTURE).waitFor();
-    expect(await buttonsOf(page)).toEqual(['Edit']);
+    expect(await buttonsOf(page)).toEqual(['What if …', 'Edit']);
     await page.getByLabel('Challenge').selectOption({ index: 1 });
     await page.getByRole('button', { name: 'Submit' }).waitFor();
   });
