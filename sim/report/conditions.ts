@@ -236,7 +236,7 @@ function listNamedFiles(plan: Plan): readonly (readonly unknown[])[] | null {
 function listUnownedFiles(plan: Plan): readonly string[] {
   if (plan.workload.every(({ isCommon }) => isCommon)) return [];
   const owned = new Set(listNamedFiles(plan)?.flat());
-  const requested = Object.values(plan.system.operations).flatMap((operation) => operation.files?.(plan.config) ?? []);
+  const requested = plan.system.requestedFiles?.(plan.config) ?? [];
   return requested.filter((file) => !owned.has(file)).sort();
 }
 
