@@ -17,6 +17,7 @@ import {
   type PeerIdentity,
   textToHash,
 } from './identities.ts';
+import { namedPeers } from './participants.ts';
 
 /** All first members know the same few of them, to join through if they ever lose the ring. */
 const WELL_KNOWN = 8;
@@ -32,7 +33,7 @@ export function populate(config: ChordConfig, setup: PopulateSetup): readonly Pr
  */
 function assignIdentities(config: ChordConfig, { nodes, participants, seed }: PopulateSetup): readonly PeerIdentity[] {
   const { ids, virtualNodes } = config;
-  const named = Object.entries(config.participants);
+  const named = namedPeers(participants, virtualNodes);
   const count = ids?.length ?? (named.length || (nodes ?? DEFAULT_NODES) * virtualNodes);
   const taken = new Set<number>(ids ?? named.flatMap(([, { id }]) => id ?? []));
   const identities: PeerIdentity[] = [];

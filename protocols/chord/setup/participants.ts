@@ -54,12 +54,13 @@ export interface NamedPeer {
   readonly pointers: { readonly successors: readonly string[]; readonly predecessor: string | null } | null;
 }
 
-/**
- * By name, in order of their addresses. With virtual nodes `ana` has the peers `ana.0`, `ana.1`, …
- */
-export function namedPeers(all: readonly Participant[], virtualNodes: number): Readonly<Record<string, NamedPeer>> {
+/** In order of their addresses. With virtual nodes `ana` has the peers `ana.0`, `ana.1`, … */
+export function namedPeers(
+  all: readonly Participant[],
+  virtualNodes: number,
+): readonly (readonly [string, NamedPeer])[] {
   const numbers = Array.from({ length: virtualNodes }, (_, index) => (virtualNodes === 1 ? '' : `.${index}`));
-  const peers = all.flatMap((participant) => {
+  return all.flatMap((participant) => {
     const { name } = participant;
     const { address, id = null, files = null, via = name, successors, predecessor = null } = settingsOf(participant);
     return numbers.map((number, index): readonly [string, NamedPeer] => [
@@ -74,7 +75,6 @@ export function namedPeers(all: readonly Participant[], virtualNodes: number): R
       },
     ]);
   });
-  return Object.fromEntries(peers);
 }
 
 /** Checks the pointers that a scenario gives. @throws SetupError for the first contradiction. */

@@ -2,12 +2,13 @@ import type { Participant } from '../../contract/membership.ts';
 import { MAX_NODES } from '../language/bounds.ts';
 import type { ParticipantsSettings } from '../language/participants.ts';
 import { isName, NAME_EXPECTED } from '../language/units.ts';
+import { listInOrder } from '../syntax/tree.ts';
 import type { ScenarioDraft } from './draft.ts';
 
 /** Writes out the groups, and checks the names. */
 export function expandParticipants(settings: ParticipantsSettings, draft: ScenarioDraft): readonly Participant[] {
   const { problems } = draft;
-  const entries = Object.entries(settings);
+  const entries = listInOrder(settings, draft.root, ['participants']);
   if (entries.length > 0 && draft.has(['nodes']))
     problems.key(['nodes'], '`nodes` and `participants`', 'only one of them');
   for (const [entry, { count }] of entries) {

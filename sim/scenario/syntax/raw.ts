@@ -3,6 +3,8 @@ import { Document, isMap, isPair, isScalar, isSeq, type Node, visit } from 'yaml
 import { escapeLine } from '../../base/escape.ts';
 import { parseDuration, parsePercentage } from '../language/quantities.ts';
 import { zDistribution } from '../language/units.ts';
+import { withoutPlaces } from './participant-order.ts';
+import { toOrderedValue, treeFromRaw } from './tree.ts';
 
 export { durationText } from '../language/quantities.ts';
 
@@ -97,7 +99,7 @@ function withJoinCounts(scenario: RawMap): RawMap {
 
 /** The scenario as YAML, one line for each fault and expectation. @param head lines of comment. */
 export function scenarioYaml(scenario: RawMap, head: readonly string[] = []): string {
-  const document = new Document(sortKeys(withJoinCounts(scenario)), { aliasDuplicateObjects: false });
+  const document = new Document(toOrderedValue(withoutPlaces(treeFromRaw(sortKeys(withJoinCounts(scenario))))));
   visit(document, {
     Collection: (_, node, path) => {
       if (inFlow(path)) node.flow = true;

@@ -1,4 +1,5 @@
 /** Steps that leave out participants, or what a scenario says about them. */
+import { PLACE } from '../../scenario/syntax/participant-order.ts';
 import { isRawMap, type RawMap, withKey } from '../../scenario/syntax/raw.ts';
 import { withoutMembers } from './members.ts';
 import { smallerThan, sublists } from './smaller.ts';
@@ -24,7 +25,7 @@ export function* simplerParticipants(scenario: RawMap, margins: readonly string[
   if (!isRawMap(participants)) return;
   for (const [name, entry] of Object.entries(participants)) {
     if (!isRawMap(entry)) continue;
-    for (const other of simpler(entry, ['role', 'count', ...(margins ?? Object.keys(entry))]))
+    for (const other of simpler(entry, ['role', 'count', PLACE, ...(margins ?? Object.keys(entry))]))
       yield withKey(scenario, 'participants', { ...participants, [name]: other });
   }
 }
