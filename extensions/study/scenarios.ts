@@ -8,6 +8,7 @@
  */
 import { escapeLine } from '../../sim/base/escape.ts';
 import { describeValue, Problems } from '../../sim/scenario/errors/problem.ts';
+import { listInOrder, type Tree } from '../../sim/scenario/syntax/tree.ts';
 import { type Factor, fromLevels, parseFactor, SCENARIO_FACTOR } from '../../sim/scenario/vary/factors.ts';
 import type { StudySettings } from './language.ts';
 
@@ -20,15 +21,16 @@ export interface ScenarioEntry {
   readonly set: Readonly<Record<string, unknown>>;
 }
 
-export function listScenarios(settings: StudySettings): readonly ScenarioEntry[] {
+/** @param root the study as it is written, which has their order. */
+export function listScenarios(settings: StudySettings, root: Tree | null): readonly ScenarioEntry[] {
   const { scenario } = settings;
-  const systems = findSystemFactor(settings);
+  const systems = findSystemFactor(settings, root);
   if (systems !== null)
     return systems.levels.map(({ label, edits }) => {
       return { label, file: String(scenario), set: Object.fromEntries(edits.map(({ path, value }) => [path, value])) };
     });
   if (typeof scenario !== 'string' && !Array.isArray(scenario))
-    return Object.entries(scenario).map(([label, entry]) =>
+    return listInOrder(scenario, root, [SCENARIO_FACTOR]).map(([label, entry]) =>
       typeof entry === 'string' ? { label, file: entry, set: {} } : { label, ...entry },
     );
   const files = [scenario].flat();
@@ -38,9 +40,11 @@ export function listScenarios(settings: StudySettings): readonly ScenarioEntry[]
 }
 
 /** The factor that runs a single file on several systems, or null. `buildStudy` reports its problems. */
-function findSystemFactor({ scenario, vary, design }: StudySettings): Factor | null {
+function findSystemFactor({ scenario, vary, design }: StudySettings, root: Tree | null): Factor | null {
   if (typeof scenario !== 'string') return null;
-  const factors = Object.entries(vary).map(([name, written]) => parseFactor(name, written, design, new Problems('')));
+  const ignored = new Problems('');
+  ignored.root = root;
+  const factors = Object.entries(vary).map(([name, written]) => parseFactor(name, written, design, ignored));
   return (
     factors.find((factor) => factor?.levels.some(({ edits }) => edits.some(({ path }) => path === 'system'))) ?? null
   );
@@ -48,14 +52,14 @@ function findSystemFactor({ scenario, vary, design }: StudySettings): Factor | n
 
 /** Null if the study has a single scenario. */
 export function parseScenarioFactor(settings: StudySettings, problems: Problems): Factor | null {
-  if (typeof settings.scenario === 'string') return findSystemFactor(settings);
+  if (typeof settings.scenario === 'string') return findSystemFactor(settings, problems.root);
   if (Object.hasOwn(settings.vary, SCENARIO_FACTOR))
     problems.key(
       ['vary', SCENARIO_FACTOR],
       `"${SCENARIO_FACTOR}"`,
       'another name: the scenarios are a factor with this one',
     );
-  const levels = listScenarios(settings).map(({ label, set }, index, all) => {
+  const levels = listScenarios(settings, problems.root).map(({ label, set }, index, all) => {
     if (all.findIndex((other) => other.label === label) < index)
       problems.value([SCENARIO_FACTOR, index], `"${label}" again`, 'each scenario once');
     const edits = Object.entries(set).map(([path, value]) => ({

@@ -1,7 +1,7 @@
 /** The copies of a study and of its scenarios in the folder of its results. */
 import { parse, stringify } from 'yaml';
 import { orNull } from '../../../loader/process/errors.ts';
-import { toOrderedValue } from '../../../sim/scenario/syntax/tree.ts';
+import { childOf, toOrderedValue } from '../../../sim/scenario/syntax/tree.ts';
 import type { LoadedStudy } from './load.ts';
 
 export const STUDY = 'study.yaml';
@@ -15,9 +15,9 @@ export function scenarioFile(index: number): string {
   return index === 0 ? SCENARIO : `scenario-${index + 1}.yaml`;
 }
 
-export function createCopies({ plain, root, sources }: LoadedStudy): Copies {
+export function createCopies({ root, sources }: LoadedStudy): Copies {
   const entries = sources.map(({ label, set }, index) => [label, { file: scenarioFile(index), set }] as const);
-  const scenario = typeof plain.scenario === 'string' ? SCENARIO : Object.fromEntries(entries);
+  const scenario = childOf(root, 'scenario')?.kind === 'scalar' ? SCENARIO : new Map(entries);
   const texts = Object.fromEntries(sources.map(({ text }, index) => [scenarioFile(index), text]));
   return { [STUDY]: stringify((toOrderedValue(root) as Map<string, unknown>).set('scenario', scenario)), ...texts };
 }

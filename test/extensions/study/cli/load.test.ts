@@ -5,6 +5,7 @@ import type { Shell } from '../../../../cli/shell/shell.ts';
 import { defaultFolder } from '../../../../extensions/study/cli/folder.ts';
 import { loadStudy } from '../../../../extensions/study/cli/load.ts';
 import { systems } from '../../../../protocols/registry.ts';
+import { toRawValue } from '../../../../sim/scenario/syntax/tree.ts';
 import { type Setting, temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { inShell } from '../../support/shell.ts';
 
@@ -27,7 +28,11 @@ async function withShell<T>(work: (shell: Shell) => Promise<T>, setting: Setting
   return result;
 }
 
-const loaded = (request: Parameters<typeof loadStudy>[0]) => withShell((shell) => loadStudy(request, shell));
+async function loaded(request: Parameters<typeof loadStudy>[0]) {
+  const result = await withShell((shell) => loadStudy(request, shell));
+  return { ...result, plain: toRawValue(result.root) };
+}
+
 const GREET = 'system: greeters\nduration: 2s\nworkload: { greet: { rate: 1/s } }\n';
 write('greet.yml', GREET);
 write('more/greet.yml', `${GREET}nodes: 2\n`);

@@ -4,7 +4,7 @@ import { loadStudy } from '../../../../extensions/study/cli/load.ts';
 import { describeIgnoredOptions, type StudyOverrides } from '../../../../extensions/study/cli/options.ts';
 import { Results } from '../../../../extensions/study/results.ts';
 import { Problems } from '../../../../sim/scenario/errors/problem.ts';
-import { rawValueAt } from '../../../../sim/scenario/syntax/tree.ts';
+import { rawValueAt, toRawValue } from '../../../../sim/scenario/syntax/tree.ts';
 import { treeFromYaml } from '../../../../sim/scenario/syntax/yaml.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { writeFiles } from '../../../support/cli/outside.ts';
@@ -25,7 +25,8 @@ const STUDY = {
 
 async function load(options: StudyOverrides, study: object = STUDY) {
   writeFiles(env.INIT_CWD, { 'study.yaml': stringify(study) });
-  return (await withShell((shell) => loadStudy({ file: 'study.yaml', ...options }, shell), { env })).result;
+  const { result } = await withShell((shell) => loadStudy({ file: 'study.yaml', ...options }, shell), { env });
+  return { ...result, plain: toRawValue(result.root) };
 }
 
 const repetitions = fc.record(

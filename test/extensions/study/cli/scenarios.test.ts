@@ -45,6 +45,21 @@ test('the scenarios are the last factor, with a line each', async () => {
   expect(plot).toMatchObject({ x: 0, lines: 1 });
 });
 
+test.each([
+  'scenario: { 3: ring.yaml, 1.10: index.yaml, 1: rumor.yaml }',
+  'scenario: common.yaml\nvary: { kind: { 3: { system: chord }, 1.10: { system: superpeer }, 1: { system: gossip } } }',
+])('the names of the scenarios keep their text and their order, also in the copy of the study: %j', async (text) => {
+  write('numbered.yaml', `study: Which?\n${text}\nrepeat: 1`);
+  for (const file of ['numbered.yaml', 'numbered/study.yaml']) {
+    const out = file === 'numbered.yaml' ? 'numbered' : 'again';
+    await sim(['study', file, '--out', out, '--force'], { env, systems });
+    const rows = read(`${out}/results.csv`)
+      .split(/\r?\n/)
+      .filter((row) => row.includes('hit rate'));
+    expect(rows.map((row) => row.split(',')[0])).toEqual(['3', '1.10', '1']);
+  }
+});
+
 test('each scenario runs at every point of a random design', async () => {
   const { cells } = await load(`${BOTH}vary: { duration: { from: 5s, to: 9s } }\ndesign: { random: 3 }`);
   const pointsOf = (index: number) => cells.filter(({ scenario }) => scenario === index).map(({ levels }) => levels[0]);
