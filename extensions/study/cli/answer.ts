@@ -1,11 +1,11 @@
-/** The answer of a study: what its settings did to the main measure in one sentence, and then to a few others. */
+/** The answer of a study: what its settings did to the main measure in one sentence. */
 import { maxOf, minOf } from '../../../sim/base/collections.ts';
 import { LEDGER_METRICS } from '../../../sim/contract/ledger.ts';
 import { listSome } from '../../../sim/files/reading.ts';
 import { displayEstimate } from '../format.ts';
 import type { Results } from '../results.ts';
 import { adviseRepeat, type Change, findLargest, mergeVerdicts } from './changes.ts';
-import { type Column, listChanges, type Summary } from './summary.ts';
+import { type Column, listChanges, type Summary, sortByWeight } from './summary.ts';
 
 /** Of a longer sweep, the answer names both ends, the minimum and the maximum. */
 const MAX_LEVELS = 5;
@@ -15,18 +15,28 @@ const MAX_OTHERS = 3;
 export function stateAnswer(summary: Summary, results: Results): string {
   const { all, subjects } = summary;
   if (all.length === 0) return '';
-  const [main, ...others] = subjects;
-  const { cells, distributions, named } = results.study;
-  const isFlat = main === undefined || (listChanges(main).length > 0 && !hasVerdict(main, 'change'));
-  const shares = describeShares(summary, results);
-  return [
-    results.missing().length > 0 ? 'Answer so far:' : 'Answer:',
-    `${shares ?? (main === undefined ? describeNoChange(all) : describeMain(main))}.`,
-    isFlat && (distributions.length > 0 || cells[0].timesUs.length > 0) && 'The curves may still differ.',
-    shares === null && listOthers(others, named.length > 0),
-  ]
-    .filter(Boolean)
-    .join(' ');
+  const [main] = subjects;
+  const text =
+    describeShares(summary, results) ??
+    (main === undefined ? describeNoChange(all) : describeMain(main)) + describeReservation(summary, results);
+  return `${results.missing().length > 0 ? 'Answer so far' : 'Answer'}: ${text}.`;
+}
+
+/**
+ * What would mislead a reader of the main measure alone: results that got better or worse, or a
+ * change elsewhere if it has none. May be empty. The table has all other changes.
+ */
+function describeReservation({ all, subjects: [main, ...others] }: Summary, { study }: Results): string {
+  const hasChanged = (column: Column) => hasVerdict(column, 'change');
+  const isFlat = main === undefined || (listChanges(main).length > 0 && !hasChanged(main));
+  const changed = sortByWeight(all).filter((each) => each !== main && hasChanged(each));
+  const other = changed.find(({ ratesResults }) => ratesResults) ?? (isFlat ? changed.at(0) : undefined);
+  if (other !== undefined)
+    return `${isFlat ? ', but' : ';'} ${other.name} changes${isFlat ? '' : ' too'} (${mergeVerdicts(listChanges(other))})`;
+  if (!isFlat) return '';
+  const unclear = study.repeat.atMost > 1 && others.find((each) => hasVerdict(each, 'unclear'));
+  if (unclear) return `; a change in ${unclear.name} is unclear`;
+  return study.distributions.length > 0 || study.cells[0].timesUs.length > 0 ? '; the curves may still differ' : '';
 }
 
 /** The ledger's shares add up, so they have one answer, unless the user has named a measure. */
@@ -64,16 +74,6 @@ function describeNoChange(columns: readonly Column[]): string {
   const names = columns.filter((each) => hasVerdict(each, 'unclear')).map(({ name }) => name);
   if (names.length === 0) return 'all changes are negligible';
   return `these runs show no clear change, but cannot rule one out in ${listSome(names, MAX_OTHERS)}`;
-}
-
-/** The largest changes come first, so the end of the list hides only smaller ones. */
-function listOthers(columns: readonly Column[], areNamed: boolean): string {
-  const texts = columns.flatMap((column) => {
-    const verdict = mergeVerdicts(listChanges(column).filter(({ after }) => after.result.needed > 1));
-    return verdict === '' ? [] : `${column.name} (${verdict})`;
-  });
-  if (texts.length === 0) return '';
-  return areNamed ? `Also: ${listSome(texts, MAX_OTHERS)}.` : `Next largest: ${texts.slice(0, MAX_OTHERS).join(', ')}.`;
 }
 
 /** How to decide the unclear changes of the main measure; may be empty. Other measures often have no effect to find. */

@@ -6,7 +6,6 @@
 import type { Palette } from '../../../cli/shell/terminal.ts';
 import { fillLines, type Layout, pad, widthOf, wrapText } from '../../../cli/text/layout.ts';
 import { indices, maxOf } from '../../../sim/base/collections.ts';
-import { isLedgerMetric } from '../../../sim/contract/ledger.ts';
 import { compareWithBand } from '../comparison.ts';
 import { heading, numberText, type Scale } from '../format.ts';
 import type { PanelRow } from '../panels.ts';
@@ -35,7 +34,7 @@ const MAX_HEADING_LINES = 3;
 /**
  * The table and the one-line measures in at most `height` lines, if that is possible. To get there it
  * leaves out the intervals, or gives only one line to the default measures that have changed least.
- * Wrong results always keep their column, since one line would not say which cell has them.
+ * Shares of results always keep their column, since one line would not say which cell has wrong ones.
  */
 export function fitTable(summary: Summary, mayShorten: boolean, { palette, width }: Layout, height: number) {
   const { all, subjects, columns, listed } = summary;
@@ -49,8 +48,7 @@ export function fitTable(summary: Summary, mayShorten: boolean, { palette, width
   const whole = layOut(columns);
   if (whole.length <= height || columns.length < 2) return { lines: whole, isWhole: true };
   const ranked = [...new Set([...subjects, ...columns])].filter((each) => columns.includes(each));
-  const keep = (count: number) =>
-    ranked.filter(({ name }, rank) => rank < count || isLedgerMetric(name) || name.endsWith(' wrong'));
+  const keep = (count: number) => ranked.filter(({ ratesResults }, rank) => rank < count || ratesResults);
   const counts = mayShorten ? indices(ranked.length - 1).map((fewer) => ranked.length - 1 - fewer) : [];
   const drafts = [() => layOut(columns, withoutIntervals), ...counts.map((count) => () => layOut(keep(count)))];
   // No layout has room for so many cells.

@@ -45,13 +45,13 @@ test.each([
   expect(/--repeat (\d+)/.exec(advice)?.[1]).toBe(runs);
 });
 
-test('an answer without a change names the measures that have one', () => {
+test('an answer without a change names a measure that has one', () => {
   const study = 'vary: { nodes: [2, 3] }\nrepeat: 5\nmeasure: [path length, members, time-outs]';
   const [answer] = conclude(study, (set) => ({ values: { 'path length': 1, members: nodesIn(set), 'time-outs': 1 } }));
-  expect(answer).toMatch(/Also: members \(\+50%\), time-outs/);
+  expect(answer).toMatch(/\(equal\), but members changes \(\+50%\)\.$/);
 });
 
-test('an answer with shorter paths first says that fewer lookups were correct', () => {
+test('an answer with shorter paths says that fewer lookups were correct', () => {
   const study = 'vary: { nodes: [2, 3] }\nrepeat: 5\nmeasure: [path length, members, lookups correct]';
   const [answer] = conclude(study, (set) => {
     const share = nodesIn(set) === 2 ? 1 : 0.5;
@@ -59,15 +59,27 @@ test('an answer with shorter paths first says that fewer lookups were correct', 
       values: { 'path length': 4 * share, members: nodesIn(set), 'lookups correct': share, 'lookups judged': 900 },
     };
   });
-  expect(answer).toMatch(/Also: lookups correct \(-50 points\), members/);
+  expect(answer).toMatch(/\(-50%\); lookups correct changes too \(-50 points\)\.$/);
+});
+
+test('an answer with a lower latency says that more results name a dead holder', () => {
+  const study = 'vary: { nodes: [2, 3] }\nrepeat: 5\nmeasure: [request latency, dead holder rate]';
+  const [answer] = conclude(study, (set) => ({
+    values: {
+      'request latency mean': 9 - nodesIn(set),
+      'dead holder rate': nodesIn(set) / 10,
+      'dead holder rate count': 900,
+    },
+  }));
+  expect(answer).toMatch(/; dead holder rate changes too \(\+10 points\)\.$/);
 });
 
 test('an answer without a change does not pass over a measure that may have one', () => {
   const study = 'vary: { nodes: [2, 3, 4] }\nrepeat: 5\nmeasure: [path length, members, convergence time]';
   const [answer] = conclude(study, (set, seed) => ({
-    values: { 'path length': 1, members: nodesIn(set), 'convergence time': seed === 1 ? 10 ** nodesIn(set) : 1 },
+    values: { 'path length': 1, members: 1, 'convergence time': seed === 1 ? 10 ** nodesIn(set) : 1 },
   }));
-  expect(answer).toMatch(/Also: members \(up to ×2\), convergence time \(unclear\)\.$/);
+  expect(answer).toMatch(/; a change in convergence time is unclear\.$/);
 });
 
 const DEFAULTS = `set: { measure.metrics: [path length, members, time-outs, maintenance rate, lookups latency p99] }
@@ -82,9 +94,9 @@ const changeBy = (factors: Record<string, number>) => (set: string, seed: number
 };
 const FACTORS = { members: 1.2, 'time-outs': 0.25, 'maintenance rate': 2, 'lookups latency p99': 1.5 };
 
-test('without a named measure, the answer gives the largest changes first, and no advice on a noisy one', () => {
+test('without a named measure, the answer gives the largest change, and no advice on a noisy one', () => {
   const [answer, advice] = conclude(DEFAULTS, changeBy({ ...FACTORS, 'lookups latency mean': 20 }));
-  expect(answer).toMatch(/^Answer: lookups latency mean is .*×20.* timeouts .* maintenance rate .* p99 /);
+  expect(answer).toMatch(/^Answer: lookups latency mean is .*\(×20\)\.$/);
   expect(answer + advice).not.toMatch(/path length|members|--repeat/);
 });
 
