@@ -62,9 +62,12 @@ function findExtremeRows({ rows, scale }: Column): readonly number[] {
   return [values.indexOf(minOf(known)), values.lastIndexOf(maxOf(known))];
 }
 
-/** `48 % (partition, gossip)`. */
-function describeCell({ rows, entries, scale }: Column, row: number): string {
-  return `${formatQuantity(entries[row].value, scale.unit)} (${rows[row].levels.map(({ label }) => label).join(', ')})`;
+/** `48 % (nodes 8, gossip)`. A number says nothing without its factor. */
+function describeCell({ rows, entries, scale, factors }: Column, row: number): string {
+  const names = rows[row].levels.map(({ label, number }, factor) =>
+    number === null ? label : `${factors[factor].name} ${label}`,
+  );
+  return `${formatQuantity(entries[row].value, scale.unit)} (${names.join(', ')})`;
 }
 
 const hasVerdict = (column: Column, verdict: Change['verdict']) =>

@@ -29,6 +29,8 @@ const INDENT = '  ';
 const AXIS_WIDTH = { min: 14, max: 60 };
 /** The widths at which labels and entries wrap, in the order in which they are tried. */
 const WRAP_WIDTHS = [Infinity, 40, 30, 22, 18, 14, 12, 10];
+/** A word up to this length is never broken. */
+const WHOLE_WORD = 14;
 const MAX_HEADING_LINES = 3;
 
 /**
@@ -175,8 +177,8 @@ function stack(columns: readonly Column[], { most, isNarrow }: Wrapping, palette
 /** The names of the factors, and then the levels of each cell. A long word breaks after punctuation, if it can. */
 function labelRows(column: Column, most: number): readonly Row[] {
   const labels = labelColumns(column);
-  const wrap = (text: string): Block =>
-    text.length <= most ? [text] : fillLines(text.match(RegExp(`[^ .,]{1,${most}}[ .,]*|.`, 'gu')) ?? [], '', most);
+  const split = (text: string) => text.match(RegExp(`[^ .,]{1,${Math.max(most, WHOLE_WORD)}}[ .,]*|.`, 'gu')) ?? [];
+  const wrap = (text: string): Block => (text.length <= most ? [text] : fillLines(split(text), '', most));
   return labels[0].map((_, row) => labels.map((texts) => wrap(texts[row]).map((line) => line.trimEnd())));
 }
 

@@ -151,7 +151,7 @@ function rateRequests(set: string) {
 
 test('the answer on the shares of the ledger names the cells with the fewest correct and the most wrong results', () => {
   expect(conclude(LEDGER, rateRequests)[0]).toMatch(
-    /^Answer: from 50\S* % \(5, iterative\) to 80\S* % \(2, recursive\) of the requests are correct, and up to 25\S* % \(3, recursive\) are wrong\.$/,
+    /^Answer: from 50\S* % \(nodes 5, iterative\) to 80\S* % \(nodes 2, recursive\) of the requests are correct, and up to 25\S* % \(nodes 3, recursive\) are wrong\.$/,
   );
 });
 

@@ -31,6 +31,15 @@ test.each([
     }
 });
 
+test('a narrow table does not break a short word in a label', () => {
+  const study = 'vary: { title: [partition, crash-single], config.routing: [iterative, recursive] }\nrepeat: 3';
+  const results = resultsOf(`${study}\nmeasure: path length`, (set, seed) => ({
+    values: { 'path length': set.length + seed },
+  }));
+  for (let width = 50; width <= 80; width++)
+    expect(tableLines(summarize(results).columns, plain, width).join('\n')).toContain('crash-single');
+});
+
 test.each([
   'nodes: [8, 9]',
   'nodes: [8, 9, 10]',
