@@ -9,7 +9,7 @@ import type { SiteRun } from './contents.ts';
 
 const NAME = 'demo/five';
 /** Levels of its factor `fault`. The page opens with the first. */
-const FAULTS = ['partition', 'crash', 'crash-single', 'slow', 'loss', 'pause', 'churn', 'none'];
+const FAULTS = ['partition', 'crash', 'crash-single', 'slow', 'slower', 'loss', 'pause', 'churn', 'none'];
 
 /** Null if the site lacks the scenario. */
 export async function loadSideBySide(
