@@ -31,14 +31,7 @@ export async function printComparison(comparison: Comparison, options: RunOption
   const { toAscii } = await import('../../tui/screen/ascii.ts');
   const { runs, sources } = comparison;
   const layout = layoutFor(shell, options.color);
-  const board = buildBoard(
-    runs,
-    runs.ready,
-    countCells(
-      sources.map(({ label }) => label),
-      layout.width,
-    ),
-  );
+  const board = buildBoard(runs, runs.ready, countCells(sources, layout.width));
   if (options.json === true) return printJson(shell, toJson(comparison, board));
   const escaped = escapeDeep(board);
   const lines = [

@@ -56,19 +56,15 @@ const NO_RANKING = 'This is no ranking: try another fault.';
 export function findShownTime({ runs }: Experiment): TimeWindow {
   const windows = runs.map(({ plan: { workload, actions, durationUs, coolDownUs = 0 }, limitUs }) => {
     const starts = [...workload.map(({ fromUs }) => fromUs), ...actions.map(({ atUs }) => atUs)];
-    const ends = [
-      durationUs - coolDownUs,
-      ...workload.map(({ untilUs }) => untilUs),
-      ...actions.map(({ atUs }) => atUs + 1),
-    ];
-    const untilUs = Math.min(limitUs, maxOf(ends));
-    const fromUs = starts.reduce((a, b) => Math.min(a, b), Infinity);
-    return { fromUs: fromUs < untilUs ? fromUs : 0, untilUs };
+    const ends = [...workload.map(({ untilUs }) => untilUs), ...actions.map(({ atUs }) => atUs + 1)];
+    const untilUs = Math.min(limitUs, Math.max(durationUs - coolDownUs, maxOf(ends)));
+    return { fromUs: minOf(starts) < untilUs ? minOf(starts) : 0, untilUs };
   });
-  return {
-    fromUs: Math.min(...windows.map(({ fromUs }) => fromUs)),
-    untilUs: Math.max(...windows.map(({ untilUs }) => untilUs)),
-  };
+  return enclose(windows);
+}
+
+function enclose(windows: readonly TimeWindow[]): TimeWindow {
+  return { fromUs: minOf(windows.map(({ fromUs }) => fromUs)), untilUs: maxOf(windows.map(({ untilUs }) => untilUs)) };
 }
 
 /** @param step one that all runs have reached. @param cells the most that a strip may have, with its borders. */
@@ -150,8 +146,7 @@ function choosePeriod({ injections }: Runs, plans: readonly Plan[], nowUs: numbe
 /** The measured time has its borders from the start, so that the strips need not move when a planned fault begins. */
 function namePhases(moments: readonly Moment[], shown: TimeWindow, cells: number): Board['phases'] {
   const windows = moments.map(({ faults }) => faults.window).filter(({ fromUs }) => fromUs < Infinity);
-  const fromUs = Math.min(...windows.map((window) => window.fromUs));
-  const untilUs = Math.max(...windows.map((window) => window.untilUs));
+  const { fromUs, untilUs } = enclose(windows);
   const noun = findCommon(moments.flatMap(({ faults }) => faults.noun || [])) ?? 'faults';
   const measured = findCommon(moments.map(({ plan }) => measuredTime(plan)));
   const borders = [fromUs, untilUs, ...(measured === null ? [] : [measured.fromUs, measured.untilUs])];

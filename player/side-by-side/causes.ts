@@ -2,6 +2,7 @@
  * Why the requests of a row have failed. A verdict is only the symptom, so the ledger's failures are told with
  * what hindered the system at their time. No fault is blamed for a kind that was about as frequent before it.
  */
+import { maxOf } from '../../sim/base/collections.ts';
 import { formatDuration, SECOND } from '../../sim/base/time.ts';
 import { OVERDUE } from '../../sim/contract/engine-verdicts.ts';
 import { hasLedger } from '../../sim/contract/ledger.ts';
@@ -23,15 +24,18 @@ const CAUSES: Readonly<Record<string, string>> = {
 
 const SYMPTOMS: Readonly<Record<string, string>> = {
   denied: 'a false "no such file"',
-  unstored: 'the publication of the file had failed, or not ended',
+  unstored: 'publishing the file had failed, or was under way',
   inconclusive: 'the search admitted it was incomplete',
   error: 'it reported an error',
 };
 
 const IN_PARTITION: Readonly<Record<string, string>> = {
-  denied: 'it took files across the partition for missing',
-  inconclusive: 'it could not search across the partition, and said so',
+  denied: 'it said "no such file" for files across the partition',
+  inconclusive: 'it admitted that it could not search the other side',
 };
+
+/** The one cause that needs no fault. */
+export const NOT_SPREAD = 'had not spread';
 
 /** A sentence for each cause of a wrong result or of no result, the most frequent first. */
 export function describeCauses(counted: readonly TrackedRequest[], moment: Moment): readonly string[] {
@@ -76,9 +80,8 @@ function createExplainer(
   const before = earlier.filter((request) => resultAt(request, moment.nowUs).kind === kind).length;
   const growth = (same.length * earlier.length) / (before * counted.length);
   const ageUs = kind === 'denied' && (before > 0 || isCalm) ? findAgeLimit(same, counted) : null;
-  if (ageUs !== null)
-    return () =>
-      `files under ${formatDuration(ageUs)} old had not spread${growth <= 1.25 ? ', as before the fault' : ''}`;
+  const trend = isCalm ? '' : growth <= 1.25 ? ', as before the fault' : ', more often than before';
+  if (ageUs !== null) return () => `files under ${formatDuration(ageUs)} old ${NOT_SPREAD}${trend}`;
   if (growth <= 2) return nameSymptom;
   const findHindrance = listHindrances(kind, moment);
   return (request: TrackedRequest) =>
@@ -88,7 +91,7 @@ function createExplainer(
 
 /** The age of a file, in whole seconds, up to which these requests failed. Null unless most were for older files. */
 function findAgeLimit(failed: readonly TrackedRequest[], all: readonly TrackedRequest[]): number | null {
-  const oldestUs = failed.reduce((us, { fileAgeUs = Infinity }) => Math.max(us, fileAgeUs), 0);
+  const oldestUs = maxOf(failed.map(({ fileAgeUs = Infinity }) => fileAgeUs));
   const limitUs = (Math.floor(oldestUs / SECOND) + 1) * SECOND;
   return 2 * all.filter(({ fileAgeUs = 0 }) => fileAgeUs >= limitUs).length > all.length ? limitUs : null;
 }
@@ -105,7 +108,7 @@ function listHindrances(kind: string, { track, faults, nowUs }: Moment) {
         [sinceUs, untilUs ?? Infinity, IN_PARTITION[kind] ?? 'it needed a process across the partition'] as const,
     ),
     ...stops.flatMap(({ stop, text, areServers }) => (areServers ? [during(stop, `it was without ${text}`)] : [])),
-    ...links.map((firing) => during(firing, 'its messages were lost or came too late')),
+    ...links.map((firing) => during(firing, 'its messages did not arrive in time')),
   ];
   return (request: TrackedRequest) =>
     all.find(([fromUs, untilUs]) => fromUs <= Math.min(findEndUs(request), nowUs) && request.startUs < untilUs)?.[2];

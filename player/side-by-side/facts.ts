@@ -39,9 +39,8 @@ export const findEndUs = ({ end, dueUs }: TrackedRequest) => Math.min(end?.us ??
 /** Of the correct results only, so that no system gains by failing fast. */
 export function measureLatencyUs(requests: readonly TrackedRequest[], nowUs: number): number | null {
   const correct = requests.filter((request) => resultAt(request, nowUs).class === 'correct');
-  return correct.length === 0
-    ? null
-    : sumOf(correct, ({ startUs, end }) => (end?.us ?? nowUs) - startUs) / correct.length;
+  if (correct.length === 0) return null;
+  return sumOf(correct, ({ startUs, end }) => (end?.us ?? nowUs) - startUs) / correct.length;
 }
 
 /** For each running peer and second. */
@@ -52,7 +51,7 @@ export function measureMessages(from: Traffic, until: Traffic): number | null {
 /** It claims no repair: the failures also stop when nobody asks for a lost file any more. */
 export function describeLastFailure({ requests, faults, nowUs }: Moment): readonly string[] {
   const lastUs = requests.reduce((us, each) => (isFailure(each, nowUs) ? Math.max(us, findEndUs(each)) : us), -1);
-  return lastUs < faults.window.fromUs ? [] : [`Last failure: ${formatTime(lastUs - (lastUs % SECOND))}.`];
+  return lastUs < faults.window.fromUs ? [] : [`Last failed request at ${formatTime(lastUs - (lastUs % SECOND))}.`];
 }
 
 /** The kinds of servers that only one side has. */

@@ -1,5 +1,6 @@
 /** What has happened to a run, in terms of hosts, which are the same in all systems. */
 
+import { maxOf } from '../../sim/base/collections.ts';
 import { formatNumber } from '../../sim/base/format.ts';
 import { BY_CHURN } from '../../sim/engine/observer.ts';
 import { allProcesses, type Simulation } from '../../sim/index.ts';
@@ -37,14 +38,11 @@ export function readFaults(track: Track, step: number, nowUs: number): Faults {
   return {
     window: {
       fromUs: Math.min(others[0]?.began.us ?? Infinity, ...churnUs),
-      untilUs:
-        churn.length > 0 || all.length === 0 ? Infinity : others.reduce((us, each) => Math.max(us, endUs(each)), 0),
+      untilUs: churn.length > 0 || all.length === 0 ? Infinity : maxOf(others.map(endUs)),
     },
     noun: nouns.size > 1 ? 'faults' : ([...nouns][0] ?? ''),
     sentences: [
-      ...churnUs.map(
-        (us) => `Since ${formatTime(us)}, peers come and go (churn). Changes so far: ${formatNumber(churn.length)}.`,
-      ),
+      ...churnUs.map((us) => `Since ${formatTime(us)}, peers come and go (churn).`),
       ...shown.flatMap((firing) => describeFault(firing, endUs(firing), split, track)),
       ...(others.length > shown.length ? [`Further faults: ${formatNumber(others.length - shown.length)}.`] : []),
     ],

@@ -1,8 +1,6 @@
-/** Times, shares and lists, short enough for a row. */
+/** Times, shares and rates, short enough for a row. */
 import { formatNumber } from '../../sim/base/format.ts';
 import { MILLISECOND, SECOND } from '../../sim/base/time.ts';
-
-const MAX_LISTED = 5;
 
 /** `1:30`, `0:02.4`, `1:00:00`. */
 export function formatTime(us: number): string {
@@ -31,11 +29,3 @@ export function formatLatency(us: number | null): string {
 }
 
 export const formatMessages = (rate: number | null) => (rate === null ? '–' : rate.toFixed(rate < 100 ? 1 : 0));
-
-export function formatList(names: readonly string[]): string {
-  const shown =
-    names.length > MAX_LISTED
-      ? [...names.slice(0, MAX_LISTED - 1), `+${formatNumber(names.length - MAX_LISTED + 1)}`]
-      : names;
-  return shown.join(', ');
-}

@@ -6,7 +6,7 @@ import type { RequestCounts } from '../../sim/report/requests.ts';
 import { nameSide } from '../../sim/report/sides.ts';
 import { isInWindow, measuredTime } from '../../sim/scenario/measured.ts';
 import type { TimeWindow } from '../../sim/scenario/plan.ts';
-import { describeCauses } from './causes.ts';
+import { describeCauses, NOT_SPREAD } from './causes.ts';
 import { describeSpared, describeVictims } from './crashes.ts';
 import {
   countRequests,
@@ -95,7 +95,8 @@ export function buildRow(moment: Moment, context: RowContext): BoardRow {
     latencyUs: measureLatencyUs(counted, nowUs),
     messages: measureMessages(track.traffic[steps[0]], track.traffic[steps[1]]),
     own,
-    cause: [main ?? [], describeLastFailure(moment)].flat(),
+    // Failures that need no fault never stop, so the last one would read as a late repair.
+    cause: [main ?? [], main?.includes(NOT_SPREAD) ? [] : describeLastFailure(moment)].flat(),
     facts,
   };
 }

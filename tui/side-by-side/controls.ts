@@ -99,8 +99,7 @@ export class SideBySideControls {
   }
 
   read(): SideBySideState {
-    const labels = this.options.experiment.runs.map(({ label }) => label);
-    this.state ??= this.session.read(countCells(labels, this.size.columns));
+    this.state ??= this.session.read(countCells(this.options.experiment.runs, this.size.columns));
     return this.state;
   }
 

@@ -25,7 +25,7 @@ const MARKS = [
   ['Ø', 'Some were wrong, and more had no result.'],
   ['…', 'Most still wait, or waited until the fault had ended.'],
   ['total', 'The requests that the shares count. Waiting ones are not among them.'],
-  ['latency', 'The mean time of the correct results. Gossip needs no message for one.'],
+  ['latency', 'The mean of the correct results only. Gossip needs no message for one.'],
   ['msgs', 'What all processes sent, servers included, for each running peer and second.'],
 ] as const;
 

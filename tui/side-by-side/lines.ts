@@ -24,13 +24,16 @@ const formatPrice = (columns: number, latency = '', messages = '') =>
 /** From this share on, the ring of "no result" is a capital. */
 const MANY = 1 / 3;
 
-function measureLabels(labels: readonly string[]): number {
-  return Math.min(LABEL_COLUMNS.most, Math.max(LABEL_COLUMNS.least, 2 + maxOf(labels.map(widthOf))));
+function measureLabels(runs: readonly Pick<BoardRow, 'label'>[]): number {
+  return Math.min(
+    LABEL_COLUMNS.most,
+    Math.max(LABEL_COLUMNS.least, 2 + maxOf(runs.map(({ label }) => widthOf(label)))),
+  );
 }
 
 /** How many cells a strip may have, with its borders. */
-export function countCells(labels: readonly string[], columns: number): number {
-  return Math.max(8, columns - measureLabels(labels) - SIDE_COLUMNS - formatPrice(columns).length - SHARE_COLUMNS);
+export function countCells(runs: readonly Pick<BoardRow, 'label'>[], columns: number): number {
+  return Math.max(8, columns - measureLabels(runs) - SIDE_COLUMNS - formatPrice(columns).length - SHARE_COLUMNS);
 }
 
 export class BoardLines {
@@ -44,7 +47,7 @@ export class BoardLines {
   constructor(board: Board, columns: number) {
     this.board = board;
     this.columns = columns;
-    this.labelColumns = measureLabels(board.rows.map(({ label }) => label));
+    this.labelColumns = measureLabels(board.rows);
     this.stripColumns = board.phases.reduce((sum, { cells }) => sum + cells + 1, -1);
     this.indent = this.labelColumns + SIDE_COLUMNS;
   }
@@ -69,13 +72,14 @@ export class BoardLines {
       [
         margin(`1 mark = ${formatDuration(phases[0].cellUs)}`),
         muted(
-          this.drawLabels(phases.map(({ fromUs }) => formatTime(fromUs))) + formatPrice(this.columns, 'mean', 'msgs/'),
+          this.drawLabels(phases.map(({ fromUs }) => formatTime(fromUs))) +
+            formatPrice(this.columns, 'latency', 'msgs/'),
         ),
         plain(pad(period, SHARE_COLUMNS, 'right')),
       ],
       [
         margin('run'),
-        muted(this.drawLabels(phases.map(({ name }) => name)) + formatPrice(this.columns, 'latency', 'peer/s')),
+        muted(this.drawLabels(phases.map(({ name }) => name)) + formatPrice(this.columns, 'if OK', 'peer/s')),
         ...heads,
         muted(pad('total', WIDTHS.total, 'right')),
       ],

@@ -29,6 +29,7 @@ const CONCLUSIONS = {
   'crash-single': [OK, OK, OK, OK, 'no result'],
   churn: [OK, OK, OK, OK, OK],
   slow: [OK, OK, OK, OK, 'no result'],
+  slower: ['wrong, no result', OK, 'no result', 'no result', 'no result'],
   loss: [OK, OK, OK, OK, OK],
   pause: [OK, OK, OK, OK, OK],
 };
@@ -39,14 +40,7 @@ async function play(fault: string, seed?: string): Promise<readonly string[]> {
   const { factors, sources } = await loadExperiment('demo/five', { vary: ['system', `fault=${fault}`], seed }, context);
   const runs = new Runs({ title: '', factors, runs: sources });
   runs.advance(runs.stepAt(Infinity));
-  const board = buildBoard(
-    runs,
-    runs.ready,
-    countCells(
-      sources.map(({ label }) => label),
-      80,
-    ),
-  );
+  const board = buildBoard(runs, runs.ready, countCells(sources, 80));
   const { rows, isFair } = board;
   // Between the title and the keys of a small terminal, each row has its strips and its whole cause.
   const lines = new BoardLines(board, 80);

@@ -81,7 +81,7 @@ test('a row says what ran on a host that has crashed', () => {
   const crash = 'faults={ at: 12s, crashHost: west-2 }';
   const { faults, rows, isFair } = play({ chord: [crash], news: [...NEWS, crash] }).at();
   expect(faults).toEqual(['At 0:12, 1 of 4 hosts crashed: west-2.', '1 client went down too.']);
-  expect(listFacts(rows[0])).toContain('It has no servers: west-2 ran 1 of its 4 peers.');
+  expect(listFacts(rows[0])).toContain('Without west-2, it lacked 1 of its 4 peers. It has no servers.');
   expect(rows[1].cause[0]).toMatch(/^Why no result.*: it was without its only database and its only agent\.$/);
   expect(rows[1].facts).toContain('Its only gateway and node survived, as west-1 was not hit.');
   expect(isFair).toBe(true);
@@ -99,19 +99,25 @@ test('a crash is told with the peers that ran then, whoever left before or joins
   const faults = 'faults=[{ at: 11s, crash: ana }, { at: 12s, crashHost: west-2 }]';
   const { at } = play({ chord: [faults, 'script={ at: 20s, join: 2 }'] });
   expect(at(13).faults).toContain('At 0:12, 1 of 4 hosts crashed: west-2.');
-  expect(listFacts(at().rows[0])).toContain('west-2 ran 1 of its 3 peers.');
+  expect(listFacts(at().rows[0])).toContain('Without west-2, it lacked 1 of its 3 peers.');
 });
 
 test('a host that crashes again is told once', () => {
   const crash = (at: string) => `{ at: ${at}, crashHost: { nodes: west-2, restart: 2s } }`;
   const facts = listFacts(play({ chord: [`faults=[${crash('12s')}, ${crash('20s')}]`] }).at().rows[0]);
-  expect(facts.filter((fact) => fact.startsWith('west-2 ran'))).toEqual(['west-2 ran 1 of its 4 peers.']);
+  expect(facts.filter((fact) => fact.startsWith('Without'))).toEqual(['Without west-2, it lacked 1 of its 4 peers.']);
 });
 
 test('a row says which failures were there before the fault, and for which files', () => {
   const gossip = ['system=gossip', 'config={ t1: 500ms, t2: 250ms }', 'workload.1.request.latest=12'];
   const { cause } = play({ gossip: [...gossip, 'faults={ at: 25s, crashHost: west-2 }'] }).at().rows[0];
-  expect(cause[0]).toMatch(/^Why wrong.*: files under [12]s old had not spread, as before the fault\.$/);
+  expect(cause.join(' ')).toMatch(/^Why wrong.*: files under [12]s old had not spread, as before the fault\.$/);
+});
+
+test('a row says if a fault has made such failures more frequent', () => {
+  const gossip = ['system=gossip', 'config={ t1: 500ms, t2: 250ms }', 'workload.1.request.latest=12'];
+  const slow = ['faults={ at: 20s, degrade: { latency: 400ms } }', 'measure.from=20s'];
+  expect(play({ gossip: [...gossip, ...slow] }).at().rows[0].cause[0]).toMatch(/not spread, more often than before\.$/);
 });
 
 test('a row names a false alarm as its cause, and has no failures without it', () => {

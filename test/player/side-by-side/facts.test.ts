@@ -15,9 +15,9 @@ function createRequests(failing: readonly number[]): readonly TrackedRequest[] {
 
 test.each([
   ['only before the fault', [3], []],
-  ['for a while', [10, 11, 12], ['Last failure: 0:12.']],
-  ['once much later', [10, 11, 40], ['Last failure: 0:40.']],
-  ['again after the moment of the board', [10, 55], ['Last failure: 0:10.']],
+  ['for a while', [10, 11, 12], ['Last failed request at 0:12.']],
+  ['once much later', [10, 11, 40], ['Last failed request at 0:40.']],
+  ['again after the moment of the board', [10, 55], ['Last failed request at 0:10.']],
 ])('with a fault at 10s, requests that fail %s', (_, failing, expected) => {
   const faults = { window: { fromUs: 10 * SECOND, untilUs: Infinity } };
   expect(describeLastFailure({ requests: createRequests(failing), faults, nowUs: 50 * SECOND })).toEqual(expected);

@@ -36,7 +36,7 @@ export function BoardView({ board, onOpen }: { readonly board: Board; readonly o
         </div>
         <div className="shares">
           <span className="period">{tRun(board.period)}</span>
-          <span>{t('mean latency')}</span>
+          <span>{t('latency if correct')}</span>
           <span>{t('messages per peer/s')}</span>
           {CLASSES.map((name) => (
             <b key={name} className={name}>

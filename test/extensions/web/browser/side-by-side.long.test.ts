@@ -49,7 +49,9 @@ test('an HTML file shows the rows of the table, opens a run, and injects a fault
   await page.getByLabel('west-2').check();
   await page.getByRole('button', { name: 'Crash' }).click();
   await soon(async () =>
-    expect(await page.locator('.board').textContent()).toContain('west-2 ran its only database and its only agent.'),
+    expect(await page.locator('.board').textContent()).toContain(
+      'Without west-2, it lacked its only database and its only agent.',
+    ),
   );
 
   // The rows keep that fault, so the way back asks only for what was done in the opened run.
