@@ -124,11 +124,11 @@ describe.skipIf(executablePath === undefined)('the page', () => {
   it('gives up a question of the editor after 10 s, and answers the next one', async () => {
     const code = `{ const real = setTimeout; const waits = [];
       const assistant = new web['editor/assistant'].Assistant('/engine.js');
-      assistant.worker.worker.terminate();
+      (await assistant.started).worker.terminate();
       window.setTimeout = (call, ms) => (waits.push(ms), real(call, 0));
       const first = web['editor/validation'].validate(assistant, given);
-      window.setTimeout = (call) => real(call, 3e5);
       const { diagnostics } = await first;
+      window.setTimeout = (call) => real(call, 3e5);
       const second = await web['editor/validation'].validate(assistant, given);
       window.setTimeout = real;
       return [waits, diagnostics, second.diagnostics]; }`;
