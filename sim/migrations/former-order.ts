@@ -1,7 +1,6 @@
 /** Before 0.23.0, participants whose names are whole numbers came first, in ascending order. */
 
-import { mapValues } from '../base/collections.ts';
-import { PLACE } from '../scenario/syntax/participant-order.ts';
+import { ASCENDING, PLACE } from '../scenario/syntax/participant-order.ts';
 import { asRawMap } from '../scenario/syntax/raw.ts';
 import { mapOverrides, readScenario, type StoredRuns } from './overrides.ts';
 import { isEarlier } from './releases.ts';
@@ -11,8 +10,7 @@ export const FIRST_WITH_WRITTEN_ORDER = '0.23.0';
 export function withFormerOrder<T extends StoredRuns>(stored: T): T {
   if (stored.engine === '' || !isEarlier(stored.engine, FIRST_WITH_WRITTEN_ORDER)) return stored;
   return mapOverrides(stored, (text, own) => {
-    const participants = mapValues(asRawMap(readScenario(text, own).participants), asRawMap);
-    if (!Object.values(participants).some((keys) => PLACE in keys)) return own;
-    return [...own, `participants=${JSON.stringify(mapValues(participants, ({ [PLACE]: _, ...keys }) => keys))}`];
+    const participants = Object.values(asRawMap(readScenario(text, own).participants));
+    return participants.some((keys) => PLACE in asRawMap(keys)) ? [...own, ASCENDING] : own;
   });
 }

@@ -3,22 +3,44 @@
  * the front and sorts them. Where that would change the order, each participant of a raw scenario
  * has its place in an additional key, which survives copies, threads and JSON.
  */
-import { type MapEntry, mapTree, scalarTree, type Tree, treeAt, withEntry, withoutTree, withTree } from './tree.ts';
+import {
+  type MapEntry,
+  type MapTree,
+  mapTree,
+  scalarTree,
+  type Tree,
+  treeAt,
+  withEntry,
+  withoutTree,
+  withTree,
+} from './tree.ts';
 
 /** Its values are `#0`, `#1` and so on, which no tool can take for a name or a count. */
 export const PLACE = '#';
 
 const PATH = ['participants'];
 
-/** Whether an object would list these keys in another order. */
-function losesOrder(keys: readonly string[]): boolean {
-  return Object.keys(Object.fromEntries(keys.map((key) => [key, null]))).some((key, index) => key !== keys[index]);
+/** With this override, whole numbers come first, in ascending order. Stored runs need it. */
+export const ASCENDING = `participants.${PLACE}=ascending`;
+
+const sortAsObject = ({ entries }: MapTree) => new Map(Object.entries(Object.fromEntries(entries)));
+
+function losesOrder(map: MapTree): boolean {
+  const keys = [...map.entries.keys()];
+  return [...sortAsObject(map).keys()].some((key, index) => key !== keys[index]);
+}
+
+/** Carries out `ASCENDING`. */
+export function withAscendingNumbers(root: Tree): Tree {
+  const all = treeAt(root, PATH);
+  if (all?.kind !== 'map' || !all.entries.has(PLACE)) return root;
+  return withoutTree(withTree(root, PATH, mapTree(all.source, sortAsObject(all))), [...PATH, PLACE]);
 }
 
 /** Prepares a scenario for `toRawValue`. */
 export function withPlaces(root: Tree): Tree {
   const all = treeAt(root, PATH);
-  if (all?.kind !== 'map' || !losesOrder([...all.entries.keys()])) return root;
+  if (all?.kind !== 'map' || !losesOrder(all)) return root;
   const entries = [...all.entries].map(([name, entry], index) => [name, withPlace(entry, index)] as const);
   return withTree(root, PATH, mapTree(all.source, new Map(entries)));
 }
