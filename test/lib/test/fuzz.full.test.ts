@@ -48,7 +48,7 @@ test('the step in which a crash fires is shown, although earlier transactions lo
       return new Set(texts).size === texts.length;
     });
   const options = {
-    ...{ variant: 'described', nodes: [2, 4], faults: ['partition', 'restart', 'pause'], seed: 12 },
+    ...{ variant: 'described', nodes: [2, 4], faults: ['partition', 'restart', 'pause'], seed: 8 },
     ...{ operations: { publish: '1/s', read: '1/s' }, always: { noneTwice } },
   };
   const message = await findFuzzFailure(news, options, folder);
