@@ -14,7 +14,7 @@ const valueAt = (value, path: Path) => path.reduce((each, key) => each?.[key], v
 
 /** Maps whose keys the author chooses, or that only `hunt` checks. */
 const FREE =
-  /^(participants|hunt\.(vary|faults.*)|play\.(buttons|menu|controls|challenges)|.*\.(scale|expect|placement|at|set.*|start|solution))$/;
+  /^(participants|vary(\..*)?|hunt\.(vary|faults.*)|play\.(buttons|menu|controls|challenges)|.*\.(scale|expect|placement|at|set.*|start|solution))$/;
 
 function listPaths(value, path: Path = []): Path[] {
   if (Array.isArray(value)) return value.flatMap((item, index) => listPaths(item, [...path, index]));
