@@ -7,6 +7,8 @@ import {
   type MapEntry,
   type MapTree,
   mapTree,
+  type Path,
+  rawValueAt,
   scalarTree,
   type Tree,
   treeAt,
@@ -33,16 +35,26 @@ function losesOrder(map: MapTree): boolean {
 /** Carries out `ASCENDING`. */
 export function withAscendingNumbers(root: Tree): Tree {
   const all = treeAt(root, PATH);
-  if (all?.kind !== 'map' || !all.entries.has(PLACE)) return root;
+  if (all?.kind !== 'map' || rawValueAt(all, [PLACE]) !== 'ascending') return root;
   return withoutTree(withTree(root, PATH, mapTree(all.source, sortAsObject(all))), [...PATH, PLACE]);
 }
 
-/** Prepares a scenario for `toRawValue`. */
-export function withPlaces(root: Tree): Tree {
-  const all = treeAt(root, PATH);
-  if (all?.kind !== 'map' || !losesOrder(all)) return root;
-  const entries = [...all.entries].map(([name, entry], index) => [name, withPlace(entry, index)] as const);
-  return withTree(root, PATH, mapTree(all.source, new Map(entries)));
+/**
+ * Prepares a scenario or a study for `toRawValue`. The levels of a factor may set participants too.
+ * @param above the path of the tree.
+ */
+export function withPlaces(tree: Tree, above: Path = []): Tree {
+  if (tree.kind === 'scalar') return tree;
+  if (tree.kind === 'list')
+    return { ...tree, items: tree.items.map((item, index) => withPlaces(item, [...above, index])) };
+  // Directly below `vary`, a map has the levels of a factor, and a list has its values.
+  const areParticipants = above.findLast((key) => typeof key === 'string') === PATH[0] && above.at(-2) !== 'vary';
+  if (areParticipants && !losesOrder(tree)) return tree;
+  const entries = [...tree.entries].map(([key, entry], index): readonly [string, MapEntry] => [
+    key,
+    areParticipants ? withPlace(entry, index) : { ...entry, tree: withPlaces(entry.tree, [...above, key]) },
+  ]);
+  return mapTree(tree.source, new Map(entries));
 }
 
 function withPlace(entry: MapEntry, index: number): MapEntry {
@@ -65,6 +77,5 @@ export function withoutPlaces(root: Tree): Tree {
 const LAST = Number.MAX_SAFE_INTEGER;
 
 function placeOf({ tree }: MapEntry): number {
-  const place = treeAt(tree, [PLACE]);
-  return place?.kind === 'scalar' ? Number(String(place.value).slice(PLACE.length)) : LAST;
+  return Number(/^#(\d+)$/.exec(String(rawValueAt(tree, [PLACE])))?.[1] ?? LAST);
 }

@@ -2,9 +2,11 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { createCopies } from '../../../../extensions/study/cli/copies.ts';
 import { loadStudy } from '../../../../extensions/study/cli/load.ts';
 import type { Study } from '../../../../extensions/study/study.ts';
 import { systems } from '../../../../protocols/registry.ts';
+import { loadScenario } from '../../../../sim/scenario/load.ts';
 import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
 import { isLong } from '../../../support/long.ts';
 import { inShell, sim } from '../../support/shell.ts';
@@ -23,7 +25,9 @@ write('index.yaml', `system: superpeer\nconfig: { catalogue: 0 }\n${SAME}workloa
 write('common.yaml', `${SAME}workload: { request: { rate: 2/s, keys: { zipf: 1 } } }`);
 const BOTH = 'scenario: [ring.yaml, rumor.yaml]\n';
 
-async function load(text: string, options = {}): Promise<Study> {
+const load = async (text: string, options = {}): Promise<Study> => (await loadWhole(text, options)).study;
+
+async function loadWhole(text: string, options = {}) {
   write('study.yaml', `study: Which?\n${text}`);
   let loading!: ReturnType<typeof loadStudy>;
   const begin = async (shell) => {
@@ -31,7 +35,7 @@ async function load(text: string, options = {}): Promise<Study> {
     return 0;
   };
   await inShell(begin, { env, systems });
-  return (await loading).study;
+  return loading;
 }
 
 test('the scenarios are the last factor, with a line each', async () => {
@@ -49,15 +53,28 @@ test.each([
   'scenario: { 3: ring.yaml, 1.10: index.yaml, 1: rumor.yaml }',
   'scenario: common.yaml\nvary: { kind: { 3: { system: chord }, 1.10: { system: superpeer }, 1: { system: gossip } } }',
 ])('the names of the scenarios keep their text and their order, also in the copy of the study: %j', async (text) => {
-  write('numbered.yaml', `study: Which?\n${text}\nrepeat: 1`);
-  for (const file of ['numbered.yaml', 'numbered/study.yaml']) {
-    const out = file === 'numbered.yaml' ? 'numbered' : 'again';
-    await sim(['study', file, '--out', out, '--force'], { env, systems });
-    const rows = read(`${out}/results.csv`)
-      .split(/\r?\n/)
-      .filter((row) => row.includes('hit rate'));
-    expect(rows.map((row) => row.split(',')[0])).toEqual(['3', '1.10', '1']);
-  }
+  const loaded = await loadWhole(text);
+  const { 'study.yaml': copy, ...scenarios } = createCopies(loaded);
+  for (const [file, content] of Object.entries({ ...scenarios, 'copy.yaml': copy })) write(file, content);
+  for (const { factors } of [loaded.study, await load('', { file: 'copy.yaml' })])
+    expect(factors[0].levels.map(({ label }) => label)).toEqual(['3', '1.10', '1']);
+});
+
+const NUMBERED = '{ 50: {}, ana: {}, 7: {} }';
+write('plain.yaml', 'system: gossip\nduration: 1s\nparticipants: { ben: {}, cem: {} }');
+write('varied.yaml', `${read('plain.yaml')}\nvary: { who: { x: { participants: ${NUMBERED} } } }`);
+
+test.each([
+  [`scenario: plain.yaml\nvary: { who: { x: { participants: ${NUMBERED} } } }`, {}],
+  [`scenario: plain.yaml\nvary: { participants: [${NUMBERED}] }`, {}],
+  [`scenario: plain.yaml\nset: { participants: ${NUMBERED} }`, {}],
+  [`scenario: { a: { file: plain.yaml, set: { participants: ${NUMBERED} } } }`, {}],
+  ['scenario: plain.yaml', { set: [`participants=${NUMBERED}`] }],
+  ['', { file: 'varied.yaml', vary: ['who'], measure: ['messages sent'] }],
+])('participants keep their order in %j with %j', async (text, options) => {
+  const [{ set }] = (await load(`${text}\nmeasure: messages sent`, options)).cells;
+  const { plan } = loadScenario(read('plain.yaml'), { file: 'plain.yaml', systems, overrides: set });
+  expect(plan.participants.map(({ name }) => name)).toEqual(['50', 'ana', '7']);
 });
 
 test('each scenario runs at every point of a random design', async () => {

@@ -46,6 +46,10 @@ test('a raw scenario keeps the text of a name that a selector uses', () => {
   expect(parseRawScenario(text, options).scenario.faults.crash).toBe('1.10');
 });
 
+test.each([[['participants.ana.#=typo']], [['participants.#=typo']]])('%j is a mistake', (overrides) => {
+  expect(loadScenario(write('gossip', ['ana', 'ben']), { ...options, overrides }).ok).toBe(false);
+});
+
 test('shrinking does not reorder the participants', () => {
   expect([...simplerParticipants(parseRawScenario(write('gossip', ['50', '10']), options).scenario, [])]).toEqual([]);
 });
