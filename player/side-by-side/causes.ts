@@ -34,9 +34,6 @@ const IN_PARTITION: Readonly<Record<string, string>> = {
   inconclusive: 'it admitted that it could not search the other side',
 };
 
-/** The one cause that needs no fault. */
-export const NOT_SPREAD = 'had not spread';
-
 /** A sentence for each cause of a wrong result or of no result, the most frequent first. */
 export function describeCauses(counted: readonly TrackedRequest[], moment: Moment): readonly string[] {
   const { nowUs } = moment;
@@ -81,8 +78,8 @@ function createExplainer(
   const growth = (same.length * earlier.length) / (before * counted.length);
   const ageUs = kind === 'denied' && (before > 0 || isCalm) ? findAgeLimit(same, counted) : null;
   const trend = isCalm ? '' : growth <= 1.25 ? ', as before the fault' : ', more often than before';
-  if (ageUs !== null) return () => `files under ${formatDuration(ageUs)} old ${NOT_SPREAD}${trend}`;
-  if (growth <= 2) return nameSymptom;
+  if (ageUs !== null) return () => `files under ${formatDuration(ageUs)} old had not spread${trend}`;
+  if (growth <= 2) return kind === 'denied' ? () => SYMPTOMS.denied + trend : nameSymptom;
   const findHindrance = listHindrances(kind, moment);
   return (request: TrackedRequest) =>
     (request.end?.hadFalseAlarm && !isTimeout ? 'live peers were declared dead' : findHindrance(request)) ??

@@ -48,8 +48,16 @@ export function measureMessages(from: Traffic, until: Traffic): number | null {
   return until.peerUs > from.peerUs ? (SECOND * (until.messages - from.messages)) / (until.peerUs - from.peerUs) : null;
 }
 
-/** It claims no repair: the failures also stop when nobody asks for a lost file any more. */
+/** A smaller share of failures says little about a run. */
+export const NOTABLE_SHARE = 0.02;
+
+/**
+ * It claims no repair: the failures also stop when nobody asks for a lost file any more. A run that often
+ * failed before the fault never stops, so its last failure would read as a late repair.
+ */
 export function describeLastFailure({ requests, faults, nowUs }: Moment): readonly string[] {
+  const earlier = requests.filter((request) => findEndUs(request) < faults.window.fromUs);
+  if (earlier.filter((request) => isFailure(request, nowUs)).length > NOTABLE_SHARE * earlier.length) return [];
   const lastUs = requests.reduce((us, each) => (isFailure(each, nowUs) ? Math.max(us, findEndUs(each)) : us), -1);
   return lastUs < faults.window.fromUs ? [] : [`Last failed request at ${formatTime(lastUs - (lastUs % SECOND))}.`];
 }

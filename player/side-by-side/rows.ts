@@ -6,7 +6,7 @@ import type { RequestCounts } from '../../sim/report/requests.ts';
 import { nameSide } from '../../sim/report/sides.ts';
 import { isInWindow, measuredTime } from '../../sim/scenario/measured.ts';
 import type { TimeWindow } from '../../sim/scenario/plan.ts';
-import { describeCauses, NOT_SPREAD } from './causes.ts';
+import { describeCauses } from './causes.ts';
 import { describeSpared, describeVictims } from './crashes.ts';
 import {
   countRequests,
@@ -15,6 +15,7 @@ import {
   type Moment,
   measureLatencyUs,
   measureMessages,
+  NOTABLE_SHARE,
 } from './facts.ts';
 import { formatTime } from './format.ts';
 import type { Cell } from './marks.ts';
@@ -60,8 +61,6 @@ interface RowContext {
 }
 
 const MAX_STOPS = 3;
-/** With fewer failures, it says more why the fault has spared this run. */
-const NOTABLE_SHARE = 0.02;
 
 export function buildRow(moment: Moment, context: RowContext): BoardRow {
   const { label, own, sides, period, steps, phases, hasSeveralSystems } = context;
@@ -95,8 +94,7 @@ export function buildRow(moment: Moment, context: RowContext): BoardRow {
     latencyUs: measureLatencyUs(counted, nowUs),
     messages: measureMessages(track.traffic[steps[0]], track.traffic[steps[1]]),
     own,
-    // Failures that need no fault never stop, so the last one would read as a late repair.
-    cause: [main ?? [], main?.includes(NOT_SPREAD) ? [] : describeLastFailure(moment)].flat(),
+    cause: [main ?? [], describeLastFailure(moment)].flat(),
     facts,
   };
 }

@@ -114,6 +114,12 @@ test('a row says which failures were there before the fault, and for which files
   expect(cause.join(' ')).toMatch(/^Why wrong.*: files under [12]s old had not spread, as before the fault\.$/);
 });
 
+test('a row blames no fault if all files are too new, with and without it', () => {
+  const gossip = ['system=gossip', 'config={ t1: 5s, t2: 1s }', 'workload.1.request.latest=1'];
+  const { cause } = play({ gossip: [...gossip, 'faults={ at: 25s, crashHost: west-2 }'] }).at().rows[0];
+  expect(cause).toEqual([expect.stringMatching(/"no such file", as before the fault\.$/)]);
+});
+
 test('a row says if a fault has made such failures more frequent', () => {
   const gossip = ['system=gossip', 'config={ t1: 500ms, t2: 250ms }', 'workload.1.request.latest=12'];
   const slow = ['faults={ at: 20s, degrade: { latency: 400ms } }', 'measure.from=20s'];

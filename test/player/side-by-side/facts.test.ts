@@ -15,6 +15,7 @@ function createRequests(failing: readonly number[]): readonly TrackedRequest[] {
 
 test.each([
   ['only before the fault', [3], []],
+  ['before the fault, and ever after', [3, 13, 23, 33, 43], []],
   ['for a while', [10, 11, 12], ['Last failed request at 0:12.']],
   ['once much later', [10, 11, 40], ['Last failed request at 0:40.']],
   ['again after the moment of the board', [10, 55], ['Last failed request at 0:10.']],
