@@ -3,9 +3,9 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, expect, test } from 'vitest';
-import { executablePath } from '../../../../scripts/browser.ts';
-import { temporaryFolder } from '../../../support/cli/fake-shell.ts';
-import { closeTabs, newTab, open, sharedBrowser, writtenFromText } from '../../support/browser.ts';
+import { executablePath } from '../../../../../scripts/browser.ts';
+import { temporaryFolder } from '../../../../support/cli/fake-shell.ts';
+import { closeTabs, newTab, open, sharedBrowser, writtenFromText } from '../../../support/browser.ts';
 
 const folder = temporaryFolder();
 afterAll(closeTabs);
